@@ -5,5 +5,6 @@ orrery_embed(scenarios BASE "${assets}/scenarios" FILES ${scenarios})
 orrery_embed(schema BASE "${assets}" FILES "${assets}/scenario.schema.json")
 
 orrery_room(COLD
-  DEPS engine/timeline engine/view sim/programs scenarios schema third_party::fmt third_party::json
+  DEPS engine/timeline engine/view sim/k8s/view sim/programs scenarios schema
+       third_party::fmt third_party::json
 )

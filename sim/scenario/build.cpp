@@ -7,6 +7,7 @@
 #include "sim/scenario/build.h"
 
 #include "sim/net/inputs.h"
+#include "sim/scenario/build_story.h"
 #include "sim/scenario/schema.h"
 #include "sim/scenario/units.h"
 #include "sim/scenario/wording.h"
@@ -84,7 +85,6 @@ class Builder {
   void check_knob(const Knob& knob, const Tree& tree);
   void read_faults();
   void read_expose();
-  static std::vector<Saying> sayings_of(const Tree* texts);
   void read_story();
   void check_story_names(const StoryStep& step, const Tree& tree);
 
@@ -134,6 +134,9 @@ void Builder::report(Place at, std::string message) {
 void Builder::read_header() {
   out_.title = text_or(root_.find("title"), "");
   out_.about = text_or(root_.find("about"), "");
+  out_.stage = text_or(root_.find("stage"), "");
+  out_.level = text_or(root_.find("level"), "");
+  out_.rank = static_cast<int>(integer_or(root_.find("rank"), kLastRank));
   if (const Tree* until = root_.find("until")) {
     out_.until_ns = measure_or(until, parse_duration, 0);
     if (*out_.until_ns == 0) report(until->at, "until: expected a duration above 0s");
@@ -505,28 +508,10 @@ void Builder::read_expose() {
   }
 }
 
-std::vector<Saying> Builder::sayings_of(const Tree* texts) {
-  std::vector<Saying> out;
-  if (texts == nullptr) return out;
-  if (texts->kind == yaml::Kind::scalar) out.push_back({"en", texts->text});
-  for (const Tree& saying : texts->children) out.push_back({saying.key, saying.text});
-  return out;
-}
-
 void Builder::read_story() {
-  for (const Tree& tree : items_of(root_, "story")) {
-    StoryStep step;
-    Result<Trigger, std::string> when = parse_trigger(tree.find("when")->text);
-    if (when.ok()) step.when = std::move(when.value());
-    if (const Tree* look = tree.find("look")) {
-      Result<Look, std::string> target = parse_look(look->text);
-      if (target.ok()) step.look = std::move(target.value());
-    }
-    step.say = sayings_of(tree.find("say"));
-    step.ask = sayings_of(tree.find("ask"));
-    check_story_names(step, tree);
-    out_.story.push_back(std::move(step));
-  }
+  build_story(root_, out_, [this](Place at, std::string why) { report(at, std::move(why)); });
+  const std::span<const Tree> steps = items_of(root_, "story");
+  for (std::size_t i = 0; i < steps.size(); ++i) check_story_names(out_.story[i], steps[i]);
 }
 
 /// Nodes are declared in the file, so a misspelt one is noticed; goroutines and channels are not.

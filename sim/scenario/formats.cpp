@@ -109,13 +109,17 @@ std::optional<std::string> invariant_mistake(std::string_view text) {
   return error_of(parse_invariant(text));
 }
 
+std::optional<std::string> reading_mistake(std::string_view text) {
+  return error_of(parse_reading(text));
+}
+
 std::optional<std::string> input_mistake(std::string_view text) {
   std::string expected;
   if (net::Cluster::understands(text, expected)) return std::nullopt;
   return "it is none of " + expected;
 }
 
-constexpr std::array<Format, 12> kFormats = {{
+constexpr std::array<Format, 13> kFormats = {{
     {"duration", "a duration such as 120s, 500ms or 1m30s", duration_mistake},
     {"quantity", "an amount of memory such as 4Gi or 512Mi", quantity_mistake},
     {"percentage", "a percentage such as 0.1%", percentage_mistake},
@@ -127,6 +131,7 @@ constexpr std::array<Format, 12> kFormats = {{
     {"trigger", "a trigger", trigger_mistake},
     {"look", "something to look at", look_mistake},
     {"invariant", "an invariant", invariant_mistake},
+    {"reading", "where a value is read", reading_mistake},
     {"input", "something to be done, such as slow-link a b 200ms", input_mistake},
 }};
 

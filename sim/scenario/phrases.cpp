@@ -1,4 +1,4 @@
-// sim/scenario/phrases.cpp: the tables of triggers, looks and invariants.
+// sim/scenario/phrases.cpp: the tables of triggers, looks, readings and invariants.
 //
 // Promises: the grammar that a refusal shows is the text in the row that reads it.
 // Does not: share rows between tables; the same words may mean different things in two of them.
@@ -7,6 +7,7 @@
 
 #include "sim/scenario/phrase_reader.h"
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <utility>
@@ -87,7 +88,67 @@ std::optional<Look> read_look_at_node(PhraseReader& reader) {
   return LookAtNode{name};
 }
 
-constexpr std::array<Phrase<Trigger>, 9> kTriggers = {{
+std::optional<Trigger> read_any_output(PhraseReader& reader) {
+  if (!reader.take("output")) return std::nullopt;
+  return OnPrint{"\n"};
+}
+
+std::optional<Trigger> read_lost_update(PhraseReader& reader) {
+  if (!reader.take("update") || !reader.take("of")) return std::nullopt;
+  constexpr std::array<std::string_view, 1> kStops = {"is"};
+  std::optional<std::string> name = reader.name(kStops);
+  if (!name || !reader.take("is") || !reader.take("lost")) return std::nullopt;
+  return OnLostUpdate{*std::move(name)};
+}
+
+std::optional<Trigger> read_lost_packet(PhraseReader& reader) {
+  if (!reader.take("packet") || !reader.take("is") || !reader.take("lost")) return std::nullopt;
+  return OnLostPacket{};
+}
+
+std::optional<Trigger> read_cluster_change(PhraseReader& reader) {
+  if (!reader.take("cluster") || !reader.take("changes")) return std::nullopt;
+  return OnClusterChange{};
+}
+
+std::optional<Reading> read_reading(PhraseReader& reader, Reading::Kind kind) {
+  if (!reader.take(reader.peek())) return std::nullopt;
+  Reading reading{kind, {}, {}};
+  constexpr std::array<std::string_view, 1> kStops = {"in"};
+  std::optional<std::string> pattern =
+      reading.is_of_output() ? reader.quotation() : reader.name(kStops);
+  if (!pattern) return std::nullopt;
+  reading.pattern = *std::move(pattern);
+  if (kind < Reading::Kind::kCount && reading.pattern.find("{}") == std::string::npos) {
+    return std::nullopt;
+  }
+  if (kind > Reading::Kind::kVariable && reader.take("in")) {
+    reading.state = reader.remainder().value_or("");
+    if (reading.state.empty()) return std::nullopt;
+    if (kind == Reading::Kind::kPods && std::ranges::count(kPodStates, reading.state) == 0) {
+      return std::nullopt;
+    }
+  }
+  return reading;
+}
+
+template <Reading::Kind kKind>
+std::optional<Reading> read_reading_of(PhraseReader& reader) {
+  return read_reading(reader, kKind);
+}
+
+constexpr std::array<Phrase<Reading>, 7> kReadings = {{
+    {"first \"TEXT {} TEXT\"", read_reading_of<Reading::Kind::kFirst>},
+    {"last \"TEXT {} TEXT\"", read_reading_of<Reading::Kind::kLast>},
+    {"most \"TEXT {} TEXT\"", read_reading_of<Reading::Kind::kMost>},
+    {"count \"TEXT\"", read_reading_of<Reading::Kind::kCount>},
+    {"variable NAME", read_reading_of<Reading::Kind::kVariable>},
+    {"goroutines NAME [in STATE]", read_reading_of<Reading::Kind::kGoroutines>},
+    {"pods NAME [on NODE] [in ready|starting|pending|ending|failing|done]",
+     read_reading_of<Reading::Kind::kPods>},
+}};
+
+constexpr std::array<Phrase<Trigger>, 13> kTriggers = {{
     {"start", read_word<Trigger, OnStart>},
     {"end", read_word<Trigger, OnEnd>},
     {"deadlock", read_word<Trigger, OnDeadlock>},
@@ -97,6 +158,10 @@ constexpr std::array<Phrase<Trigger>, 9> kTriggers = {{
     {"prints \"TEXT\"", read_quotation<Trigger, OnPrint>},
     {"goroutine NAME starts|ends|blocks [on WAIT REASON]", read_goroutine},
     {"node NAME dies", read_node_death},
+    {"output", read_any_output},
+    {"update of NAME is lost", read_lost_update},
+    {"packet is lost", read_lost_packet},
+    {"cluster changes", read_cluster_change},
 }};
 
 constexpr std::array<Phrase<Look>, 5> kLooks = {{
@@ -125,6 +190,10 @@ Result<Look, std::string> parse_look(std::string_view text) {
 
 Result<Invariant, std::string> parse_invariant(std::string_view text) {
   return read_phrase<Invariant>(text, kInvariants);
+}
+
+Result<Reading, std::string> parse_reading(std::string_view text) {
+  return read_phrase<Reading>(text, kReadings);
 }
 
 bool name_matches(std::string_view pattern, std::string_view name) {

@@ -1,5 +1,5 @@
-// sim/scenario/phrases.h: the three kinds of sentence in a scenario: when a story step appears,
-// what it looks at, and what must always hold.
+// sim/scenario/phrases.h: the kinds of sentence in a scenario: when a story step appears, what
+// it looks at, where a value is read, and what must always hold.
 //
 // Promises: every accepted sentence is one plain struct in a variant; every refusal says what was
 // possible. The syntax is in the tables of phrases.cpp; a new sentence is one row and one struct.
@@ -52,7 +52,7 @@ struct AtInstant {
   bool operator==(const AtInstant&) const = default;
 };
 
-/// `prints "TEXT"`: a line of output contains the text.
+/// `prints "TEXT"`: a line of output contains the text. `output`: any line does.
 struct OnPrint {
   std::string text;
   bool operator==(const OnPrint&) const = default;
@@ -77,9 +77,26 @@ struct OnNodeDeath {
   bool operator==(const OnNodeDeath&) const = default;
 };
 
+/// `update of NAME is lost`: a goroutine writes a shared variable that another one has written
+/// since it read it.
+struct OnLostUpdate {
+  std::string variable;
+  bool operator==(const OnLostUpdate&) const = default;
+};
+
+/// `packet is lost`
+struct OnLostPacket {
+  bool operator==(const OnLostPacket&) const = default;
+};
+
+/// `cluster changes`: the API server has stored something.
+struct OnClusterChange {
+  bool operator==(const OnClusterChange&) const = default;
+};
+
 /// When a story step appears.
 using Trigger = std::variant<OnStart, OnEnd, OnDeadlock, OnPanic, AtStep, AtInstant, OnPrint,
-                             OnGoroutine, OnNodeDeath>;
+                             OnGoroutine, OnNodeDeath, OnLostUpdate, OnLostPacket, OnClusterChange>;
 
 /// `goroutine NAME`
 struct LookAtGoroutine {
@@ -132,6 +149,21 @@ struct Prints {
 /// What must hold in every run.
 using Invariant = std::variant<NoDeadlock, NoPanic, Prints>;
 
+/// Where a named value is read: `last "Counter: {}"`, `variable counter`, `pods web-* in ready`.
+struct Reading {
+  enum class Kind : std::uint8_t { kFirst, kLast, kMost, kCount, kVariable, kGoroutines, kPods };
+  Kind kind = Kind::kLast;
+  /// Of a line of output, or of a name.
+  std::string pattern;
+  /// Of the goroutines or pods that are counted; empty for any.
+  std::string state;
+  [[nodiscard]] bool is_of_output() const { return kind <= Kind::kCount; }
+};
+
+/// The states of pods, in the order of k8s::view::PodLook.
+inline constexpr std::string_view kPodStates[] = {"ready",  "starting", "pending",
+                                                  "ending", "failing",  "done"};
+
 /// The trigger that `text` describes, or what was possible instead, as the end of a sentence.
 [[nodiscard]] Result<Trigger, std::string> parse_trigger(std::string_view text);
 
@@ -140,6 +172,9 @@ using Invariant = std::variant<NoDeadlock, NoPanic, Prints>;
 
 /// As parse_trigger(), for an invariant.
 [[nodiscard]] Result<Invariant, std::string> parse_invariant(std::string_view text);
+
+/// As parse_trigger(), for a named value.
+[[nodiscard]] Result<Reading, std::string> parse_reading(std::string_view text);
 
 /// Whether `name` is `pattern`, in which each `*` stands for any text, also none.
 [[nodiscard]] bool name_matches(std::string_view pattern, std::string_view name);

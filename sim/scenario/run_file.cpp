@@ -168,7 +168,7 @@ std::string run_file_head(const RunFile& file) {
   out["version"] = kRunFileVersion;
   out["behaviour"] = file.behaviour;
   out["scenario"] = {{"file", spec.scenario.file},
-                     {"identity", fmt::format("{:016x}", spec.scenario.identity)},
+                     {"identity", fmt::format("{:016x}", spec.scenario.text_hash)},
                      {"text", file.scenario_text}};
   out["knobs"] = Json::object();
   for (const Knob& knob : spec.scenario.knobs) out["knobs"][knob.name] = knob_text(knob.value);

@@ -8,6 +8,7 @@
 #include "generated/schema.h"
 #include "sim/net/inputs.h"
 #include "sim/scenario/build.h"
+#include "sim/scenario/identity.h"
 #include "sim/scenario/schema.h"
 #include "sim/scenario/wording.h"
 #include "sim/yaml/yaml.h"
@@ -45,7 +46,8 @@ Parsed parse_with(std::string_view file_name, std::string_view text, const std::
   if (!built.scenario.ok()) return std::move(built.scenario);
   Scenario& scenario = built.scenario.value();
   scenario.name = name_of(file_name);
-  scenario.identity = identity_hash(text);
+  scenario.identity = identity_of(tree.value());
+  scenario.text_hash = identity_hash(text);
   if (built.is_sized_by_knob) scenario.sized_by_knob = text;
   return std::move(built.scenario);
 }

@@ -38,6 +38,7 @@ inline constexpr std::int64_t kDefaultCores = 1;
 inline constexpr std::int64_t kDefaultMemoryBytes = std::int64_t{1} << 30;
 inline constexpr std::int64_t kDefaultLatencyNs = 1'000'000;
 inline constexpr std::int64_t kDefaultQueueBytes = 256 << 10;
+inline constexpr int kLastRank = 1'000'000;
 
 struct Zone {
   std::string name;
@@ -177,21 +178,60 @@ struct Expose {
   bool operator==(const Expose&) const = default;
 };
 
-/// A text in one language.
+/// A text in one language. In a list of them, each version of a text begins with its English.
 struct Saying {
   std::string language;
   std::string text;
+  /// Of the English: when this version is the one to say (see expression.h); empty: always.
+  std::string condition = {};
   bool operator==(const Saying&) const = default;
 };
 
+/// Another run that a story step offers. What it does not name stays as it is.
+struct Experiment {
+  std::string condition;
+  /// The words on its button.
+  std::vector<Saying> say;
+  std::vector<std::pair<std::string, std::string>> knobs;
+  std::optional<engine::Policy> policy;
+  std::optional<std::uint64_t> seed;
+  /// Above 0: so many runs, each with another seed, of which the outcomes are shown.
+  std::uint32_t seeds = 0;
+  bool operator==(const Experiment&) const = default;
+};
+
+/// As the file has it, with all versions and holes; StoryPlace has what it says in one run.
 struct StoryStep {
   Trigger when;
+  /// What must hold besides; may be empty.
+  std::string condition;
+  /// Stands for the time at which it came; may be empty.
+  std::string name;
   std::optional<Look> look;
+  /// One to three words for the time line, the same in every run; may be empty.
+  std::vector<Saying> mark;
   /// English is always among them.
   std::vector<Saying> say;
   /// What a reader may ask themself before the next step is shown; may be empty.
   std::vector<Saying> ask;
+  /// To pick from. The condition of one says that it has come true; one without never does.
+  std::vector<std::vector<Saying>> answers;
+  /// What happened, said when an answer has come true; may be empty.
+  std::vector<Saying> truth;
+  std::vector<Experiment> experiments;
   bool operator==(const StoryStep&) const = default;
+};
+
+struct NamedValue {
+  std::string name;
+  Reading reading;
+};
+
+/// What counts at the end of a run; see outcome.h. Each part may be empty.
+struct NamedResult {
+  std::string value;
+  std::string fails_if;
+  std::vector<Saying> say;
 };
 
 struct Scenario {
@@ -201,6 +241,14 @@ struct Scenario {
   std::string name;
   std::string title;
   std::string about;
+  /// One short line for the gallery; may be empty.
+  std::vector<Saying> promise;
+  /// The picture that it is shown in, such as `cluster`; empty: one that fits what runs.
+  std::string stage;
+  /// `easy`, `medium`, `hard`, or empty.
+  std::string level;
+  /// Lower ones come first in the gallery.
+  int rank = kLastRank;
   /// Nothing: the run ends when its programs do.
   std::optional<std::int64_t> until_ns;
   /// Which ready goroutine runs next, unless the command line says otherwise.
@@ -214,8 +262,12 @@ struct Scenario {
   std::vector<Invariant> invariants;
   std::vector<Expose> expose;
   std::vector<StoryStep> story;
-  /// identity_hash() of the file; set knobs do not change it.
+  std::vector<NamedValue> values;
+  NamedResult result;
+  /// A hash of what runs: not of titles, story or comments. Set knobs do not change it.
   std::uint64_t identity = 0;
+  /// identity_hash() of the whole file.
+  std::uint64_t text_hash = 0;
   /// Images beside the built-in ones, of a project that embeds Orrery; parse() knows none.
   std::span<const programs::Program> programs;
   /// The file's text if a knob says how many nodes there are: setting it reads the file again.
@@ -236,7 +288,11 @@ using Parsed = Result<Scenario, std::vector<Problem>>;
 [[nodiscard]] std::vector<std::string> unknown_places(const Topology& topology,
                                                       std::string_view input);
 
-/// What links and run files carry to notice that a scenario changed: 64-bit FNV-1a over the bytes.
+/// Whether what runs is what ran when a link with this hash was made. Links of the first release
+/// carry the hash of the whole file.
+[[nodiscard]] bool has_identity(const Scenario& scenario, std::uint64_t hash);
+
+/// 64-bit FNV-1a over the bytes.
 /// Source: Fowler, Noll and Vo, "The FNV Non-Cryptographic Hash Algorithm".
 [[nodiscard]] std::uint64_t identity_hash(std::string_view bytes);
 

@@ -133,11 +133,11 @@ TEST_CASE("a scenario is named after its folder or its file") {
   CHECK(parse("", text).value().name == "");
 }
 
-TEST_CASE("the identity is FNV-1a over the bytes") {
+TEST_CASE("the hash of a file is FNV-1a over the bytes") {
   CHECK(identity_hash("") == 0xCBF29CE484222325);
   CHECK(identity_hash("a") == 0xAF63DC4C8601EC8C);
   CHECK(identity_hash("foobar") == 0x85944171F73967E8);
-  CHECK(scenario(kFull).identity == identity_hash(kFull));
+  CHECK(scenario(kFull).text_hash == identity_hash(kFull));
 }
 
 TEST_CASE("a file that is no YAML has one problem") {
@@ -156,7 +156,7 @@ TEST_CASE("all mistakes of shape are reported at once, in the order of the file"
         "s.yaml:1:1: the key \"title\" is missing: The scenario's name, in a few words.\n"
         "s.yaml:1:1: unknown key \"titel\" (did you mean \"title\"?); the keys here are version, "
         "title, about, until, topology, workloads, kubernetes, manifests, knobs, policy, faults, "
-        "invariants, expose, story\n"
+        "invariants, expose, story, values, result, stage, promise, level, rank\n"
         "s.yaml:2:8: until: expected a duration such as 120s, 500ms or 1m30s, found the text "
         "\"forever\": a number is missing before \"forever\"\n"
         "s.yaml:3:12: workloads: expected at least 1 item, found an empty list\n"

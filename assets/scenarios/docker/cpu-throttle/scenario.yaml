@@ -5,6 +5,10 @@ about: >-
   it should fit, but the quota counts in periods of 100 ms, and each request has to wait for the next
   one. Weights do it differently: they only decide who waits while there is competition. Set CPUS to
   0.4, and look at the median.
+promise: {en: "See a mostly idle container get throttled.", zh: "看大多空闲的容器如何被限流。"}
+stage: containers
+level: medium
+rank: 230
 until: 60s
 topology:
   nodes: [{name: host, cores: 1}]
@@ -37,40 +41,55 @@ invariants:
   - 'prints "free: median 30ms slowest 30ms"'
   - 'prints "small alone: 100.00%"'
   - 'prints "done"'
+values:
+  free: 'last "free: median {}"'
+  capped: 'last "capped: median {}"'
+  big: 'last " big {}."'
+  alone: 'last "small alone: {}."'
+result:
+  value: capped
+  say: {en: "A request takes ${capped}", zh: "一个请求用时 ${capped}"}
 story:
   - when: start
-    look: output
+    mark: {en: "start", zh: "开始"}
     say:
-      en: "One core. A program that computes 30 ms for each request, one request each 200 ms, and measures how long they take."
-      zh: "一个核。一个程序每个请求计算 30 毫秒，每 200 毫秒一个请求，并测量它们花了多久。"
+      en: "One core. A service computes 30 ms for each request, five times a second: 15 % of the core."
+      zh: "一个核。一个服务每个请求计算 30 毫秒，每秒五次：占核的 15 %。"
   - when: 'prints "free: median"'
-    ask: {en: "Now the container may use a fifth of a core, and it is idle most of the time anyway. Will its requests take longer?", zh: "现在这个容器只能使用五分之一个核，而它大部分时间本来就是空闲的。请求会变慢吗？"}
-    look: output
+    mark: {en: "no limit", zh: "没有限制"}
     say:
-      en: "Without a limit a request takes what it computes: 30 ms."
-      zh: "没有限制时，请求所花的时间就是它的计算时间：30 毫秒。"
+      en: "Without a limit, a request takes ${free}. Now the same service, which needs 0.15 cores, gets a limit of ${CPUS}."
+      zh: "没有限制时，一个请求用时 ${free}。这个服务需要 0.15 个核，现在给它 ${CPUS} 的上限。"
+    ask: {en: "How long will a request take?", zh: "一个请求会用多久？"}
+    answers:
+      - {en: "the same", zh: "不变", if: capped <= free}
+      - {en: "a bit longer", zh: "略久一些", if: capped < free * 3}
+      - {en: "3 times or more", zh: "三倍以上", if: capped}
+    truth: "${capped}"
   - when: 'prints "capped: median"'
-    look: output
+    mark: {en: "with a limit", zh: "有上限"}
     say:
-      en: "With --cpus 0.2 the group may use 20 ms in each period of 100 ms. A request uses those up, is taken off the core, and waits for the next period: its 30 ms take more than three times as long, although the container is idle most of the time."
-      zh: "用 --cpus 0.2，控制组在每个 100 毫秒的周期里只能使用 20 毫秒。请求用完它们后被移出核，等待下一个周期：30 毫秒的计算花了三倍以上的时间，尽管容器大部分时间是空闲的。"
-  - when: 'prints "capped: nr_periods"'
-    look: output
-    say:
-      en: "nr_throttled counts the periods in which that happened. The average use tells nothing of it: look at this number, and at the latencies."
-      zh: "nr_throttled 统计发生这种情况的周期数。平均使用率看不出它：要看这个数字，以及延迟。"
+      - if: capped > free
+        en: "${capped}. The limit counts in periods of 100 ms: a request uses up its share and must wait for the next period, beside an idle core."
+        zh: "${capped}。上限按 100 毫秒的周期计算：请求用完配额后必须等下一个周期，尽管核是空闲的。"
+      - en: "Still ${capped}. The limit counts in periods of 100 ms, and a whole request fits into the share of one."
+        zh: "仍是 ${capped}。上限按 100 毫秒的周期计算，而一个周期的配额容得下整个请求。"
   - when: 'prints "cpu.stat of small:"'
     look: host
+    mark: {en: "weights", zh: "权重"}
     say:
-      en: "Two containers that want all of the core. 1024 shares against 512: two thirds and one third. Nobody is throttled; who has the smaller weight waits longer for its turn."
-      zh: "两个都想占满核的容器。1024 份对 512 份：三分之二对三分之一。没有谁被限流；权重小的等待轮次更久。"
+      en: "Two containers without limits want the whole core. Their weights, ${BIG_SHARES} and 512, divide it: big gets ${big} %, small the rest."
+      zh: "两个没有上限的容器都想占满核。权重 ${BIG_SHARES} 和 512 决定分配：big 得到 ${big} %，其余归 small。"
+    ask: {en: "What does small get when big is gone?", zh: "big 走后 small 能得到多少？"}
+    answers:
+      - {en: "the same", zh: "不变", if: alone < 95}
+      - {en: "the whole core", zh: "整个核", if: alone >= 95}
   - when: 'prints "small alone"'
-    look: output
+    mark: {en: "alone", zh: "独占"}
     say:
-      en: "When its rival is gone, the small one has the whole core. A weight is no limit, and a quota is no guarantee."
-      zh: "对手走后，小的那个占有整个核。权重不是上限，配额也不是保证。"
-  - when: end
-    look: output
-    say:
-      en: "Limits make a container's worst day like its best one; weights use what is there. Now set CPUS to 0.4: 40 ms fit into one period, and the median is 30 ms again."
-      zh: "上限让容器最坏的日子与最好的一样；权重则用尽现有的资源。现在把 CPUS 设为 0.4：一个周期容得下 40 毫秒，中位数又回到 30 毫秒。"
+      en: "Alone, small gets ${alone} %. A weight counts only while others compete; a limit holds even when the core is idle."
+      zh: "独自运行时 small 得到 ${alone} %。权重只在有竞争时起作用；上限即使核空闲也生效。"
+    try:
+      - say: {en: "Raise the limit to 0.4", zh: "把上限提到 0.4"}
+        if: capped > free
+        set: {CPUS: "0.4"}

@@ -4,6 +4,10 @@ about: >-
   Two images are pulled, one after the other. The second needs only the layers that are missing. Then
   two containers of one image run: what one writes, copies and deletes, the other never sees. Choose
   another SECOND image, and compare the sum of `docker images` with what `docker system df` counts.
+promise: {en: "See what two images share, and two containers do not.", zh: "看镜像共享什么，容器不共享什么。"}
+stage: containers
+level: easy
+rank: 220
 until: 60s
 topology:
   nodes: [{name: host, cores: 2}]
@@ -45,45 +49,50 @@ invariants:
   - 'prints "A /data/new"'
   - 'prints "cat: can''t open ''/etc/group'': No such file or directory"'
   - 'prints "done"'
+values:
+  pulls: 'count "Status: Downloaded"'
+  shared: 'count "Already exists"'
+  fetched: 'count "Pull complete"'
+  disk: 'last "Images 2 0 {}"'
 story:
   - when: start
-    look: output
+    mark: {en: "start", zh: "开始"}
     say:
-      en: "A machine without any image. An image is a list of layers; each layer is a set of files, named by the digest of its content."
-      zh: "一台没有任何镜像的机器。镜像是一串层；每一层是一组文件，以其内容的摘要命名。"
-  - when: 'prints "Pulling fs layer"'
-    look: output
+      en: "This machine has no image yet. An image is a stack of layers, each a set of files that is named by its content."
+      zh: "这台机器还没有镜像。镜像由若干层组成，每层是一组文件，以其内容命名。"
+  - when: 'prints "Status: Downloaded"'
+    mark: {en: "first image", zh: "第一个镜像"}
     say:
-      en: "The first pull downloads every layer. After the registry's answer, which takes 200 ms, the bytes come at the registry's bandwidth, one layer after the other."
-      zh: "第一次拉取下载每一层。仓库用 200 毫秒应答之后，字节按仓库的带宽一层一层到来。"
-  - when: 'prints "Already exists"'
-    look: output
-    say:
-      en: "The second image stands on the same base. Layers of a digest that the machine has already are not downloaded again: only what is missing takes time."
-      zh: "第二个镜像建立在同一个基础之上。机器已有的摘要所对应的层不会再次下载：只有缺少的才花时间。"
+      en: "The first image is there: all its ${fetched} layers had to be downloaded. Next comes ${SECOND}, on the same base."
+      zh: "第一个镜像到了：${fetched} 层全部需要下载。接下来是 ${SECOND}，它的基础相同。"
+    ask: {en: "Is the base downloaded again?", zh: "基础层会再下载一次吗？"}
+    answers:
+      - {en: "yes", zh: "会", if: pulls == 2 and shared == 0}
+      - {en: "no", zh: "不会", if: shared}
   - when: 'prints "Build Cache"'
-    look: output
+    mark: {en: "second image", zh: "第二个镜像"}
     say:
-      en: "`docker images` counts the shared layers in each image; `docker system df` counts them once. The difference is what sharing saves on the disk."
-      zh: "docker images 在每个镜像里都计入共享层；docker system df 只计一次。两者之差就是共享在磁盘上节省的空间。"
+      en: "${shared} layers were there already. Both images stand on them, and the disk holds them once: ${disk} in all."
+      zh: "有 ${shared} 层已经存在。两个镜像都建立在它们之上，磁盘只存一份：总共 ${disk}。"
   - when: 'prints "os-release in a:"'
-    ask: {en: "Container b runs the same image. Will it see the new line?", zh: "容器 b 运行同一个镜像。它会看到新增的那一行吗？"}
-    look: output
+    mark: {en: "a writes", zh: "a 写入"}
     say:
-      en: "Container a appended a line to a file of the image. The layer below is read-only: the whole file was copied up into the container's own layer first."
-      zh: "容器 a 在镜像的一个文件后追加了一行。下面的层是只读的：整个文件先被复制到容器自己的层里（copy-up）。"
-  - when: 'prints "os-release in b:"'
-    look: output
+      en: "Containers a and b run the same image. In a, one of its files has just been changed, and another deleted."
+      zh: "容器 a 和 b 运行同一个镜像。a 刚刚修改了镜像里的一个文件，又删除了一个。"
+    ask: {en: "Will b see that?", zh: "b 会看到这些吗？"}
+    answers:
+      - {en: "yes", zh: "会"}
+      - {en: "only the deletion", zh: "只看到删除"}
+      - {en: "no", zh: "不会", if: compared}
+  - when: 'prints "diff of b:"'
+    name: compared
+    mark: {en: "b is untouched", zh: "b 没有变"}
     say:
-      en: "Container b looks through the same lower layers and sees the file as it was."
-      zh: "容器 b 透过同样的下层看到的文件依然如故。"
-  - when: 'prints "D /etc/group"'
-    look: output
-    say:
-      en: "`docker diff` lists the upper layer: C was copied up and changed, A is new, and D is a whiteout, an entry that hides what a lower layer still holds. Deleting frees nothing below."
-      zh: "docker diff 列出上层：C 是复制上来并修改的，A 是新增的，D 是 whiteout，它遮住下层仍然存在的文件。删除并不会释放下层的任何空间。"
+      en: "For b nothing has changed. Layers are read-only: a got a copy of the file in a layer of its own, and a note there that hides the deleted one."
+      zh: "对 b 来说什么都没变。层是只读的：a 在自己的层里得到文件的副本，以及一条遮住已删文件的记录。"
   - when: end
-    look: output
+    if: verdict == 'ok'
+    mark: {en: "removed", zh: "已删除"}
     say:
-      en: "Removing the second image deletes only the layers that nobody else needs."
-      zh: "删除第二个镜像时，只删除没有别人需要的层。"
+      en: "The containers are removed, with all they wrote, and so is the second image. Layers that the first one needs stay."
+      zh: "容器连同它们写的内容都被删除了，第二个镜像也是。第一个镜像需要的层仍然保留。"

@@ -4,6 +4,10 @@ about: >-
   A service leaks memory until its container's limit. The kernel kills it, with exit code 137, and not
   its neighbour. Docker starts it again, each time after twice the pause, until its retries are used
   up. Raise LIMIT_MIB: the same death comes later. A limit is no cure, it decides who dies.
+promise: {en: "Watch a leak fill its container. Who gets killed?", zh: "内存不断增长。谁会被杀掉？"}
+stage: containers
+level: easy
+rank: 210
 until: 60s
 topology:
   nodes: [{name: host, cores: 2, memory: 1Gi}]
@@ -35,35 +39,45 @@ invariants:
   - 'prints "first end: oom-killed true, exit code 137"'
   - 'prints "leak: restarts ${RETRIES}, exited, exit code 137"'
   - 'prints "neighbour: running true, restarts 0"'
+values:
+  holding: 'last "leak: holding {} MiB"'
+  starts: 'count "leak: started"'
+  restarts: 'last "leak: restarts {}"'
+  killed: 'count "oom-killed true"'
 story:
   - when: start
-    look: output
+    mark: {en: "start", zh: "开始"}
     say:
-      en: "Two containers on one machine with 1 GiB: a quiet neighbour, and a service that keeps 4 MiB more every 100 ms."
-      zh: "一台有 1 GiB 内存的机器上有两个容器：一个安静的邻居，以及一个每 100 毫秒多占 4 MiB 的服务。"
-  - when: 'prints "leak: holding 16 MiB"'
-    ask: {en: "The machine has plenty of memory left. Who will be killed, if anybody?", zh: "机器还有很多空闲内存。会有谁被杀掉吗？是谁？"}
+      en: "Two containers will share a machine with 1 GiB: a quiet neighbour, and a service that leaks 4 MiB every 100 ms."
+      zh: "两个容器将共用一台 1 GiB 内存的机器：一个安静的邻居，一个每 100 毫秒泄漏 4 MiB 的服务。"
+  - when: 'prints "leak: holding"'
+    if: holding * 4 >= LIMIT_MIB * 3 or holding + 4 > LIMIT_MIB
     look: host
+    mark: {en: "filling up", zh: "快满了"}
     say:
-      en: "Every byte counts in the container's control group. The machine has plenty left; the group's memory.max has not."
-      zh: "每个字节都计入容器的控制组。机器还有很多内存；控制组的 memory.max 却快到了。"
+      en: "The leak holds ${holding} of the ${LIMIT_MIB} MiB that its container may have. The machine has plenty left."
+      zh: "容器最多可用 ${LIMIT_MIB} MiB，泄漏的服务已占 ${holding} MiB。机器还有很多内存。"
+    ask: {en: "Who is killed at the limit?", zh: "到达上限时谁会被杀掉？"}
+    answers:
+      - {en: "nobody", zh: "没有谁"}
+      - {en: "the leak", zh: "泄漏的服务", if: killed}
+      - {en: "both", zh: "两个都会"}
   - when: 'prints "first end"'
-    look: output
+    mark: {en: "killed", zh: "被杀掉"}
     say:
-      en: "The allocation that would have passed the limit called the OOM killer. It looks only inside the group whose limit was hit. SIGKILL cannot be caught: 128 + 9 = 137."
-      zh: "那次会超过限制的分配唤来了 OOM killer。它只在触及限制的控制组里寻找目标。SIGKILL 无法被捕获：128 + 9 = 137。"
-  - when: 'prints "Restarting (137)"'
-    look: output
+      en: "The kernel has killed the leak: it looks only inside the container whose limit was hit. Exit code 137 is 128 + 9, SIGKILL."
+      zh: "内核杀掉了泄漏的服务：它只在触及上限的容器里找目标。退出码 137 是 128 + 9，即 SIGKILL。"
+  - when: 'prints "leak: started"'
+    if: starts == 2
+    mark: {en: "restarted", zh: "重新启动"}
     say:
-      en: "OOMKilled tells this 137 from a `docker kill`. Docker's policy on-failure starts the container again after 100 ms."
-      zh: "OOMKilled 把这个 137 与 docker kill 区分开。on-failure 策略在 100 毫秒后重新启动容器。"
+      en: "Docker starts it again, with empty memory and the same leak. The pause before a restart doubles each time, from 100 ms."
+      zh: "Docker 重新启动它：内存清空了，泄漏还在。重启前的等待从 100 毫秒起每次翻倍。"
   - when: 'prints "neighbour: running"'
-    look: output
+    mark: {en: "given up", zh: "放弃"}
     say:
-      en: "The neighbour has lost nothing."
-      zh: "邻居毫发无损。"
-  - when: end
-    look: output
-    say:
-      en: "The pauses were 100, 200, 400, 800 ms: they double, up to a minute, until a run has lasted 10 s. Then the retries were used up and the container stayed down."
-      zh: "间隔依次为 100、200、400、800 毫秒：每次翻倍，最长一分钟，直到某次运行超过 10 秒。之后重试用尽，容器不再启动。"
+      en: "After restart ${restarts} Docker has given up. The neighbour noticed nothing. A limit cures no leak: it decides who dies."
+      zh: "第 ${restarts} 次重启后 Docker 放弃了。邻居毫无察觉。上限修不好泄漏：它只决定谁被杀掉。"
+    try:
+      - say: {en: "Give it 128 MiB", zh: "给它 128 MiB"}
+        set: {LIMIT_MIB: 128}

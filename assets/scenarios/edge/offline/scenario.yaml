@@ -3,6 +3,10 @@ title: A shop that loses its uplink
 about: >-
   Two nodes stand in a shop, the control plane in a cloud. The line between them is cut for minutes.
   The shop must go on serving, and catch up with what was decided meanwhile when the line is back.
+promise: {en: "Cut a shop off from its cloud. When do customers notice?", zh: "切断门店与云端。顾客何时察觉？"}
+stage: cluster
+level: hard
+rank: 310
 until: 300s
 topology:
   zones: [{name: cloud}, {name: shop}]
@@ -62,23 +66,63 @@ faults:
   - {at: 240s, on: cp, run: kubectl get pods -o wide}
 expose: [{node: cp, port: 6443}]
 invariants: [no-panic, no-deadlock, 'prints "load: 180 s, answered 360 failed 0"']
+values:
+  during: 'last "load: 180 s, * failed {}"'
+  requests: 'last "load: of {} requests"'
+  failed: 'last "requests {} failed"'
+  ready: pods till-* in ready
+  pending: pods till-* in pending
+result:
+  value: failed
+  fails_if: failed > 0
+  say: {en: "${failed} of ${requests} requests failed", zh: "${requests} 个请求中 ${failed} 个失败"}
 story:
   - when: start
     look: shop-1
-    say: {en: "The till runs twice in the shop, and customers ask it twice a second, by the address of its Service.", zh: "收银程序在店里运行两份，顾客每秒向它的 Service 地址请求两次。"}
-  - when: at 50s
-    ask: {en: "The cloud hears nothing of the shop any more. Will it take the tills away?", zh: "云端再也收不到门店的消息。它会把收银程序撤走吗？"}
+    mark: {en: "start", zh: "开始"}
+    say:
+      en: "Two tills run in a shop, and customers there use them twice a second. The control plane is far away, in a cloud."
+      zh: "店里运行着两个收银程序，顾客每秒使用两次。控制平面远在云端。"
+  - when: at 50001ms
     look: shop-1
-    say: {en: "The line is cut. The kubelets cannot renew their leases, the proxies hear of no change. What runs, runs on: every node decides by what it knew last.", zh: "线路中断。kubelet 无法续约，kube-proxy 收不到变化。正在运行的继续运行：每个节点按最后所知行事。"}
+    mark: {en: "line cut", zh: "线路中断"}
+    say:
+      en: "The line to the cloud is cut, for two and a half minutes."
+      zh: "通往云端的线路中断了，要持续两分半钟。"
+    ask: {en: "When will customers be turned away?", zh: "顾客什么时候会被拒绝？"}
+    answers:
+      - {en: "while it is cut", zh: "断线期间", if: during > 0}
+      - {en: "when it is back", zh: "恢复之时", if: failed > 0}
+      - {en: "never", zh: "不会", if: failed == 0}
   - when: 'prints "NotReady"'
-    look: output
-    say: {en: "For the cloud the shop's nodes are lost. It would take their pods away after five minutes, but they tolerate the taint without end: nobody else could serve the shop.", zh: "对云端来说，店里的节点已失联。五分钟后它会移走它们的 Pod，但这些 Pod 无限期容忍这个污点：没有别处能服务这家店。"}
-  - when: 'prints "deployment.apps/till scaled"'
-    look: output
-    say: {en: "Someone wants a third till. The pod is made, and Pending: nodes that are lost get no new pods.", zh: "有人想要第三个收银程序。Pod 被创建但处于 Pending：失联的节点不会得到新的 Pod。"}
+    mark: {en: "believed lost", zh: "被视为失联"}
+    say:
+      en: "The cloud takes the shop for lost. The shop hears nothing of that: each node goes on by what it knew last."
+      zh: "云端认为门店已失联。门店对此一无所知：每个节点按最后所知继续运行。"
+  - when: cluster changes
+    if: now > 150s and pending
+    mark: {en: "a third till", zh: "第三个收银程序"}
+    say:
+      en: "Somebody in the cloud wants a third till. Its pod has to wait: lost nodes get no new pods."
+      zh: "云端有人想要第三个收银程序。它的 Pod 只能等待：失联的节点不会得到新的 Pod。"
   - when: at 201s
+    name: back
     look: shop-1
-    say: {en: "The line is back, and just now customers are turned away: the proxies learn that the cloud took the tills for lost, before the cloud learns that they never were. Seconds later the kubelets have reported, and the third till is started.", zh: "线路恢复了，而恰恰此时顾客被拒绝：kube-proxy 得知云端认为收银程序已失联，而云端还不知道它们从未停止。几秒后 kubelet 汇报完毕，第三个收银程序启动。"}
-  - when: end
-    look: output
-    say: {en: "No customer noticed the cut, some noticed its end. What would they have noticed if the URL had been http://till/? The names are answered in the cloud.", zh: "没有顾客察觉断线，却有人察觉了恢复。如果 URL 是 http://till/ 他们会察觉什么？名字是在云端解析的。"}
+    mark: {en: "line back", zh: "线路恢复"}
+    say:
+      en: "The line is back, and two pieces of news race: the cloud's, that the tills are lost, and the shop's, that they never were."
+      zh: "线路恢复了，两条消息在竞争：云端说收银程序已失联，门店说它们从未停止。"
+  - when: cluster changes
+    if: back and ready == 3
+    mark: {en: "caught up", zh: "已同步"}
+    say:
+      en: "${now - 200s} after the line came back, belief and truth agree again, and the third till runs."
+      zh: "线路恢复 ${now - 200s} 后，云端所知与实际再次一致，第三个收银程序也运行了。"
+  - when: 'prints "load: of"'
+    mark: {en: "the count", zh: "结果"}
+    say:
+      - if: failed > 0 and during == 0
+        en: "${failed} of ${requests} requests failed, when the line came back. The cloud's old news came first, and the shop stopped using its own healthy tills."
+        zh: "${requests} 个请求中 ${failed} 个失败，都在线路恢复之时。云端过时的消息先到，门店便停用了自己健康的收银程序。"
+      - en: "${failed} of ${requests} requests failed. Which news comes first is a matter of chance."
+        zh: "${requests} 个请求中 ${failed} 个失败。哪条消息先到，全看运气。"

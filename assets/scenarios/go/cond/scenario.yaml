@@ -4,6 +4,10 @@ about: >-
   Producers wait while the queue is full and consumers while it is empty. Set LOOP to false: who was
   woken finds that another was faster. Or set CONDITIONS and CAPACITY to 1: a signal wakes somebody of
   the wrong side, and all sleep.
+promise: {en: "See why Wait belongs in a loop.", zh: "看 Wait 为什么要放在循环里。"}
+stage: lock
+level: hard
+rank: 130
 until: 60s
 workloads:
   - image: "orrery/go-cond:1"
@@ -15,35 +19,73 @@ knobs:
   LOOP: {default: true, about: Whether who was woken checks again}
   CONDITIONS: {default: 2, min: 1, max: 2, about: "1: producers and consumers wait for the same condition"}
 invariants: [no-deadlock, no-panic, 'prints "items taken: ${ITEMS}"']
+values:
+  taken: 'last "items taken: {}"'
+result:
+  say: {en: "Items taken: ${taken}", zh: "取走了 ${taken} 项"}
 story:
   - when: start
-    look: goroutine main
+    mark: {en: "start", zh: "开始"}
     say:
-      en: "Main will start two consumers and two producers around a queue with two places."
-      zh: "main 将围绕一个有两个位置的队列启动两个消费者和两个生产者。"
-  - when: goroutine consumer-1 blocks on sync.Cond.Wait
+      - if: not LOOP
+        en: "Producers and consumers share a queue with room for ${CAPACITY}. Whoever is woken now goes ahead without looking at it again."
+        zh: "生产者和消费者共用容量为 ${CAPACITY} 的队列。现在被唤醒的人不再检查，直接继续。"
+      - if: CONDITIONS == 1
+        en: "Producers and consumers share a queue with room for ${CAPACITY}. Now both sides wait on one condition, and a signal wakes only one of them."
+        zh: "生产者和消费者共用容量为 ${CAPACITY} 的队列。现在双方等待同一个条件，而一次信号只唤醒一个。"
+      - en: "Producers wait while a queue with room for ${CAPACITY} is full, consumers while it is empty. Whoever is woken looks at it again first."
+        zh: "队列容量为 ${CAPACITY}：满时生产者等待，空时消费者等待。被唤醒的人会先再检查一次。"
+    ask: {en: "How will it end?", zh: "结果会怎样？"}
+    answers:
+      - {en: "all is taken", zh: "全部取走", if: verdict == 'ok'}
+      - {en: "a crash", zh: "程序出错", if: verdict == 'panic'}
+      - {en: "all sleep", zh: "全部睡着", if: verdict == 'deadlock'}
+  - when: goroutine consumer-* blocks on sync.Cond.Wait
     look: lock queue
+    mark: {en: "queue empty", zh: "队列为空"}
     say:
-      en: "The queue is empty. Wait unlocks the mutex and parks in one go, so no signal can slip in between."
-      zh: "队列是空的。Wait 把解锁和挂起作为一个整体完成，因此不会漏掉中间的信号。"
-  - when: goroutine producer-1 blocks on sync.Cond.Wait
-    ask: {en: "A consumer is woken. May it take an item at once, or must it look again first?", zh: "一个消费者被唤醒。它可以立刻取走元素，还是必须先再检查一次？"}
-    look: goroutine producer-1
+      en: "${who} finds the queue empty. Wait gives up the lock and parks in one go, so no signal can slip in between."
+      zh: "${who} 发现队列是空的。Wait 把解锁和挂起一次完成，因此不会漏掉中间的信号。"
+  - when: goroutine producer-* blocks on sync.Cond.Wait
+    look: lock queue
+    mark: {en: "queue full", zh: "队列已满"}
     say:
-      en: "The queue is full: the producer waits for the other condition, not-full. Each put has signalled not-empty, so the consumers are ready, but they must take the mutex first."
-      zh: "队列满了：生产者等待另一个条件 not-full。每次放入都发出了 not-empty 信号，消费者已就绪，但要先拿到互斥锁。"
+      en: "${who} finds the queue full and waits. A signal will only wake it: it must then get the lock again, and another may be faster."
+      zh: "${who} 发现队列满了，开始等待。信号只会唤醒它：它还得重新拿锁，而别人可能更快。"
   - when: goroutine consumer-* blocks on sleep
     look: lock queue
+    mark: {en: "one taken", zh: "取走一项"}
     say:
-      en: "A consumer was woken, locked, and checked again, because somebody may have been faster. Taking an item signals not-full."
-      zh: "一个消费者被唤醒，重新加锁并再次检查，因为可能有人比它更快。取走一项会发出 not-full 信号。"
-  - when: prints "all items are in the queue"
-    look: goroutine main
+      en: "${who} has taken an item and signalled that there is room. It works on it outside the lock."
+      zh: "${who} 取走一项，并发出有空位的信号。它在锁外处理这一项。"
+  - when: 'prints "all items are in the queue"'
+    mark: {en: "all put", zh: "全部放入"}
     say:
-      en: "The producers are done. Main closes the queue and broadcasts: all consumers must learn of it, not only one."
-      zh: "生产者都完成了。main 关闭队列并广播：所有消费者都必须知道，而不只是一个。"
+      en: "The producers are done. Main will close the queue and broadcast: every consumer must hear of that, not only one."
+      zh: "生产者都完成了。main 将关闭队列并广播：每个消费者都必须知道，而不只是一个。"
   - when: end
-    look: output
+    mark: {en: "the end", zh: "结束"}
     say:
-      en: "Each item was taken once."
-      zh: "每一项都恰好被取走一次。"
+      - if: verdict == 'panic'
+        en: "A goroutine was woken, but when it had the lock, what it had waited for was not so. It went ahead and crashed. Wait belongs in a loop."
+        zh: "一个协程被唤醒，但拿到锁时，它等的条件并不成立。它直接继续，于是出错。Wait 要放在循环里。"
+      - if: verdict == 'deadlock'
+        en: "A signal woke somebody of the wrong side, who went back to sleep. Now all sleep, and nobody is left to signal."
+        zh: "信号唤醒了错误的一方，它又睡了回去。现在全都睡着，没有人再发信号。"
+      - if: verdict == 'ok' and LOOP and CONDITIONS == 2
+        en: "Each item was taken once. A signal only says \"look again\", and everybody did."
+        zh: "每一项都恰好被取走一次。信号只表示“再看一下”，而每个人都照做了。"
+      - if: verdict == 'ok'
+        en: "Each item was taken once, this time. That says nothing about other schedules."
+        zh: "这一次每一项都恰好被取走一次。但这不代表别的调度也是如此。"
+    try:
+      - say: {en: "Do not look again", zh: "不再检查"}
+        if: LOOP and CONDITIONS == 2
+        set: {LOOP: false}
+      - say: {en: "Use one condition", zh: "只用一个条件"}
+        if: CONDITIONS == 2
+        set: {LOOP: true, CONDITIONS: 1, CAPACITY: 1}
+      - say: {en: "Try 100 schedules", zh: "试 100 种调度"}
+        if: not LOOP or CONDITIONS == 1
+        policy: random
+        seeds: 100

@@ -3,20 +3,39 @@ title: Two locks in opposite order
 about: >-
   One goroutine locks alice then bob, the other bob then alice. Each holds what the other needs. Go's
   runtime notices that nobody can ever run again and says so.
+promise: {en: "Watch two goroutines lock each other out for ever.", zh: "看两个协程永远互相等待。"}
+stage: circle
+level: easy
+rank: 30
 until: 10s
 workloads:
   - image: "orrery/go-deadlock:1"
 story:
   - when: start
-    look: goroutine main
-    say: {en: "This program goes wrong on purpose. Watch who holds which lock.", zh: "这个程序是故意出错的。注意谁持有哪把锁。"}
-  - when: goroutine bob-to-alice blocks on sync.Mutex.Lock
-    ask: {en: "The other one is about to ask for bob. What will happen?", zh: "另一个协程正要请求 bob 这把锁。会发生什么？"}
-    look: lock alice
-    say: {en: "The second holds bob and now waits for alice, which the first holds.", zh: "第二个持有 bob，现在等待 alice，而 alice 被第一个持有。"}
-  - when: goroutine alice-to-bob blocks on sync.Mutex.Lock
-    look: lock bob
-    say: {en: "And the first waits for bob: a cycle. No timer is pending and no goroutine is ready.", zh: "第一个又在等待 bob：形成了环。没有待触发的定时器，也没有就绪的协程。"}
+    mark: {en: "start", zh: "开始"}
+    say:
+      en: "Two transfers run at once. One locks alice's account and then bob's; the other locks bob's and then alice's."
+      zh: "两笔转账同时进行。一笔先锁 alice 的账户再锁 bob 的；另一笔顺序相反。"
+  - when: goroutine *-to-* blocks on sync.Mutex.Lock
+    mark: {en: "one waits", zh: "一个在等"}
+    say:
+      en: "Each holds its first lock. ${who} now waits for its second, which the other one holds."
+      zh: "各自都持有第一把锁。${who} 正在等第二把，而它在对方手里。"
+    ask:
+      en: "The other wants its second lock, too. What happens?"
+      zh: "对方也要拿第二把锁。会发生什么？"
+    answers:
+      - {en: "one gives way", zh: "一方让步"}
+      - {en: "a timeout", zh: "超时"}
+      - {en: "both wait for ever", zh: "永远互相等待", if: circle}
+  - when: goroutine *-to-* blocks on sync.Mutex.Lock
+    name: circle
+    mark: {en: "a circle", zh: "形成环"}
+    say:
+      en: "${who} waits as well. Each has what the other needs, and neither lets go: a circle of waiting."
+      zh: "${who} 也在等待。各自拿着对方需要的锁，谁也不放手：形成了等待的环。"
   - when: deadlock
-    look: output
-    say: {en: "Fatal error: all goroutines are asleep. The report lists each goroutine, what it waits for and the line. Step back once to see them as they stood.", zh: "致命错误：所有协程都在睡眠。报告列出每个协程、它在等什么以及所在的行。后退一步，看看它们当时的样子。"}
+    mark: {en: "deadlock", zh: "死锁"}
+    say:
+      en: "Go sees that nobody can ever run again, and ends the program. Had both locked alice first, no circle could have closed."
+      zh: "Go 发现再也没有协程能运行，于是结束程序。如果两者都先锁 alice，环就无法闭合。"

@@ -4,6 +4,10 @@ about: >-
   Five philosophers share five forks, and each needs two. Under the fifo policy all of them eat. Under
   the random policy a few seeds in a hundred end with a fork in every left hand, for ever: let
   `orrery explore` find one. Then choose a CURE and look again. With PAUSE_US=10 it happens at once.
+promise: {en: "Find the dinner at which nobody eats, then cure it.", zh: "找出谁也吃不上的那一餐，再修好它。"}
+stage: circle
+level: medium
+rank: 40
 until: 60s
 workloads:
   - image: "orrery/go-dining-philosophers:1"
@@ -16,30 +20,85 @@ knobs:
     one_of: [none, order, waiter]
     about: "order: the fork with the lower number first; waiter: all but one may try at a time"
 invariants: [no-deadlock, no-panic, 'prints "all have dined"']
+values:
+  waiting: goroutines philosopher-* in sync.Mutex.Lock
+result:
+  say:
+    - if: verdict == 'ok'
+      en: "All have dined"
+      zh: "所有人都吃完了"
 story:
   - when: start
-    look: goroutine main
+    mark: {en: "start", zh: "开始"}
     say:
-      en: "Each philosopher takes the left fork, then the right one, eats, puts both back and thinks."
-      zh: "每位哲学家先拿左边的叉子，再拿右边的，进餐，放回叉子，然后思考。"
-  - when: goroutine philosopher-2 blocks on sync.Mutex.Lock
-    look: lock fork-2
+      - if: CURE == 'order'
+        en: "${PHILOSOPHERS} philosophers need two forks each. Now each takes the fork with the lower number first, so the last one begins on the right."
+        zh: "${PHILOSOPHERS} 位哲学家各需两把叉子。现在每人先拿编号小的那把，所以最后一位先拿右边的。"
+      - if: CURE == 'waiter'
+        en: "${PHILOSOPHERS} philosophers need two forks each. Now a waiter lets only ${PHILOSOPHERS - 1} of them reach for forks at a time."
+        zh: "${PHILOSOPHERS} 位哲学家各需两把叉子。现在服务员一次只允许 ${PHILOSOPHERS - 1} 位去拿叉子。"
+      - if: PAUSE_US > 0
+        en: "${PHILOSOPHERS} philosophers share ${PHILOSOPHERS} forks. Each takes the left one, hesitates for ${PAUSE_US * 1us}, and takes the right one."
+        zh: "${PHILOSOPHERS} 位哲学家共用 ${PHILOSOPHERS} 把叉子。每人先拿左边的，停 ${PAUSE_US * 1us}，再拿右边的。"
+      - en: "${PHILOSOPHERS} philosophers share ${PHILOSOPHERS} forks. Each takes the left one, then the right one, eats, and puts both back."
+        zh: "${PHILOSOPHERS} 位哲学家共用 ${PHILOSOPHERS} 把叉子。每人先拿左边的，再拿右边的，进餐，然后放回。"
+    ask: {en: "Will all of them finish their meals?", zh: "所有人都能吃完吗？"}
+    answers:
+      - {en: "yes", zh: "能", if: verdict == 'ok'}
+      - {en: "no, they get stuck", zh: "不能，会卡住", if: circle or verdict == 'deadlock'}
+  - when: goroutine philosopher-* blocks on sync.Mutex.Lock
+    mark: {en: "one waits", zh: "有人等待"}
     say:
-      en: "Philosopher 1 took both forks in one step: under fifo, nobody runs between two locks that are free. So the neighbour waits, with empty hands."
-      zh: "哲学家 1 在一步之内拿起了两把叉子：在 fifo 策略下，连续拿两把空闲的锁时不会有别人运行。邻座只好空着手等待。"
-  - when: goroutine philosopher-5 blocks on sync.Mutex.Lock
-    ask: {en: "Who must finish eating before philosopher 5 can begin, and can that one always finish?", zh: "哲学家 5 要等谁先吃完？那个人总能吃完吗？"}
-    look: lock fork-1
+      en: "${who} waits for a fork that a neighbour holds. That does no harm, as long as the neighbour gets to eat."
+      zh: "${who} 在等邻座手里的叉子。只要邻座能吃上，这就没有问题。"
+  - when: goroutine philosopher-* blocks on sync.Mutex.Lock
+    if: waiting > PHILOSOPHERS / 2 and waiting < PHILOSOPHERS
+    mark: {en: "most wait", zh: "多数在等"}
     say:
-      en: "Philosopher 5 holds fork 5 and waits for fork 1. To hold one and wait for another is what a deadlock is made of. It takes all five at once to close the circle."
-      zh: "哲学家 5 拿着叉子 5，等待叉子 1。占有一个又等待另一个，正是死锁的成分。要五个人同时如此，环才会闭合。"
-  - when: prints "has dined"
-    look: output
+      en: "Now ${waiting} of ${PHILOSOPHERS} wait. Follow who waits for whom: each chain still ends at somebody who can go on."
+      zh: "现在 ${PHILOSOPHERS} 位中有 ${waiting} 位在等。看看谁在等谁：每条链的尽头仍有人能继续。"
+  - when: goroutine philosopher-* blocks on sync.Mutex.Lock
+    if: waiting == PHILOSOPHERS
+    name: circle
+    mark: {en: "a circle", zh: "形成环"}
     say:
-      en: "The first has had all three meals. Who eats can always finish, so the forks come back."
-      zh: "第一位吃完了三餐。正在进餐的人总能吃完，叉子总会被放回。"
+      en: "${who} closes the circle. Each holds the left fork and waits for the right one."
+      zh: "${who} 使环闭合了。每人都拿着左边的叉子，等待右边的。"
+  - when: 'prints "has dined"'
+    if: MEALS > 0
+    mark: {en: "first has dined", zh: "第一位吃完"}
+    say:
+      en: "The first has finished and leaves the table. With one seat empty, no circle can close."
+      zh: "第一位吃完离开了。空出一个座位，环就无法闭合。"
+  - when: deadlock
+    mark: {en: "deadlock", zh: "死锁"}
+    say:
+      en: "Nobody can ever go on: a deadlock. Each did the same sensible thing, and that is what has to change."
+      zh: "谁也无法继续：死锁。每个人都做了同样合理的事，而要改变的正是这一点。"
+    try:
+      - say: {en: "Number the forks", zh: "给叉子排序"}
+        set: {CURE: order}
+      - say: {en: "Call a waiter", zh: "请服务员"}
+        set: {CURE: waiter}
   - when: end
-    look: output
+    if: verdict == 'ok'
+    mark: {en: "all have dined", zh: "全部吃完"}
     say:
-      en: "All have dined, by luck: fifo never ran the one schedule that fails. With an order of the forks nobody closes the circle; with a waiter there is always one who is not in it."
-      zh: "所有人都吃完了，但只是运气：fifo 恰好没有走到会出错的调度。给叉子排序，环就无法闭合；有服务员，总有一个人不在环里。"
+      - if: MEALS == 0
+        en: "With no meals to eat, nobody has touched a fork."
+        zh: "不用进餐，所以没有人碰过叉子。"
+      - if: CURE == 'order'
+        en: "All have dined. Whoever holds a fork only ever waits for a higher one, so the waiting cannot go round."
+        zh: "所有人都吃完了。拿着叉子的人只会等编号更大的，所以等待不会成环。"
+      - if: CURE == 'waiter'
+        en: "All have dined. A circle takes everybody, and the waiter always keeps one out of it."
+        zh: "所有人都吃完了。成环需要所有人参与，而服务员总让一个人留在环外。"
+      - en: "All have dined, by luck: there was no moment at which each held just the left fork."
+        zh: "所有人都吃完了，但只是运气：没有出现每人都只拿着左边叉子的时刻。"
+    try:
+      - say: {en: "Let them hesitate", zh: "让他们停一下"}
+        if: CURE == 'none' and PAUSE_US == 0
+        set: {PAUSE_US: 10}
+      - say: {en: "Try 100 schedules", zh: "试 100 种调度"}
+        policy: random
+        seeds: 100

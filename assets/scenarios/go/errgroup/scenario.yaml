@@ -3,6 +3,10 @@ title: The first error cancels the rest
 about: >-
   Six pages are fetched, three at a time. One is missing. The group keeps the first error and cancels
   the context, so that no further work is done for a result that nobody will use.
+promise: {en: "One page fails. See what becomes of the others.", zh: "一个页面失败，看其余的会怎样。"}
+stage: lanes
+level: medium
+rank: 90
 until: 60s
 workloads:
   - image: "orrery/go-errgroup:1"
@@ -11,35 +15,58 @@ knobs:
   LIMIT: {default: 3, min: 1, max: 100, about: How many at a time}
   MISSING: {default: 2, min: 0, max: 100, about: "Which page is missing; 0: none"}
 invariants: [no-deadlock, no-panic, 'prints "pages over: ${PAGES}"']
+values:
+  fetched: 'count "is fetched"'
+  gave_up: 'count "gives up"'
+  quitter: 'last "page {} gives up"'
+result:
+  value: fetched
+  say: {en: "Pages fetched: ${fetched} of ${PAGES}", zh: "${PAGES} 个页面抓取了 ${fetched} 个"}
 story:
   - when: start
-    look: goroutine main
+    mark: {en: "start", zh: "开始"}
     say:
-      en: "Main will give six functions to an errgroup that runs at most three at a time."
-      zh: "main 将把六个函数交给一个 errgroup，它最多同时运行三个。"
+      en: "Main hands its pages to an errgroup: ${PAGES} in all, at most ${LIMIT} at a time. They share one context."
+      zh: "main 把页面交给 errgroup：共 ${PAGES} 个，同时最多 ${LIMIT} 个。它们共享一个 context。"
   - when: goroutine main blocks on chan send
     look: goroutine main
+    mark: {en: "at the limit", zh: "达到上限"}
     say:
-      en: "Three pages are under way, so Go waits until one is over: the limit is a channel with three places."
-      zh: "三个页面正在抓取，所以 Go 等到其中一个结束：限制就是一个有三个位置的通道。"
-  - when: prints "page 1 is fetched"
-    ask: {en: "Page 2 does not exist. What will become of the pages that are under way?", zh: "第 2 页不存在。正在抓取的其他页面会怎样？"}
-    look: output
+      en: "The limit is reached, and main waits with the next page. The limit is a channel with room for ${LIMIT}."
+      zh: "达到上限，main 拿着下一个页面等待。这个上限就是容量为 ${LIMIT} 的通道。"
+  - when: 'prints "page 1 is fetched"'
+    mark: {en: "first page", zh: "第一个页面"}
     say:
-      en: "Page 1 is fetched and gives its place to page 4."
-      zh: "页面 1 抓取完成，把位置让给页面 4。"
-  - when: prints "page 2 is missing"
-    look: output
+      en: "Page 1 is fetched, and its place is free for another."
+      zh: "页面 1 抓取完成，它的位置空了出来。"
+  - when: 'prints "is missing"'
+    name: failed
+    mark: {en: "first error", zh: "第一个错误"}
     say:
-      en: "Page 2 fails. Its error is the first, so the group keeps it and cancels the context that all share."
-      zh: "页面 2 失败。这是第一个错误，所以 group 记下它，并取消所有函数共享的 context。"
-  - when: prints "page 3 gives up"
-    look: output
+      en: "Page ${MISSING} does not exist. Its goroutine returns the group's first error."
+      zh: "页面 ${MISSING} 不存在。它的协程返回了这一组的第一个错误。"
+    ask:
+      - if: MISSING < PAGES
+        en: "What becomes of the pages after it?"
+        zh: "它后面的页面会怎样？"
+    answers:
+      - {en: "they are fetched", zh: "照常抓取"}
+      - {en: "they give up", zh: "放弃", if: gave_up}
+  - when: 'prints "gives up"'
+    mark: {en: "others give up", zh: "其余放弃"}
     say:
-      en: "Those under way were waiting for their page or for the context. They give up; their errors come later than the first and are dropped."
-      zh: "正在进行的函数在等待页面或 context。它们放弃了；它们的错误晚于第一个，被丢弃。"
+      en: "The group has cancelled the context. Page ${quitter} listens to it and gives up; its own error comes too late to count."
+      zh: "errgroup 取消了 context。页面 ${quitter} 收到后放弃；它自己的错误来得晚，不再计入。"
   - when: end
-    look: output
+    if: verdict == 'ok'
+    mark: {en: "Wait returns", zh: "Wait 返回"}
     say:
-      en: "Wait returned after all had ended, with the first error. Set MISSING to 0 and see them all come through."
-      zh: "Wait 在全部结束后返回第一个错误。把 MISSING 设为 0，可以看到全部页面都成功。"
+      - if: failed
+        en: "Wait returns the first error, once all have ended. Fetched: ${fetched}. Given up: ${gave_up}."
+        zh: "全部结束后，Wait 返回第一个错误。抓取了 ${fetched} 个，放弃了 ${gave_up} 个。"
+      - en: "No page was missing, so none gave up. Wait returns without an error after ${now}."
+        zh: "没有页面缺失，也就没有人放弃。Wait 在 ${now} 后返回，没有错误。"
+    try:
+      - say: {en: "Let all pages exist", zh: "让所有页面都存在"}
+        if: failed
+        set: {MISSING: 0}

@@ -3,6 +3,10 @@ title: Listening to several channels at once
 about: >-
   Main waits for whichever speaks first: news, mail or a timeout. If two are ready, select picks one
   with equal chance. Try other seeds and compare the order of the lines.
+promise: {en: "Two channels are ready. Guess which one wins.", zh: "两个通道都已就绪。猜猜选中哪个。"}
+stage: lanes
+level: easy
+rank: 50
 until: 60s
 workloads:
   - image: "orrery/go-select:1"
@@ -11,35 +15,56 @@ knobs:
   MAIL: {default: 2, min: 0, max: 1000, about: How many letters there are}
   TIMEOUT_MS: {default: 100, min: 1, max: 999, about: After how many milliseconds of silence main leaves}
 invariants: [no-deadlock, no-panic, 'prints "nothing for ${TIMEOUT_MS}ms"']
+values:
+  heard: 'first "{}: 1"'
+result:
+  say: {en: "First heard: ${heard}", zh: "先收到：${heard}"}
 story:
   - when: start
     look: goroutine main
+    mark: {en: "start", zh: "开始"}
     say:
-      en: "Main will start two sources, news and mail, and listen to both."
-      zh: "main 将启动两个消息源 news 和 mail，并同时监听它们。"
+      en: "Main will start two sources, news and mail, and listen to both with one select."
+      zh: "main 将启动两个消息源 news 和 mail，用一个 select 同时监听。"
   - when: goroutine main blocks on sleep
-    look: output
+    mark: {en: "nothing yet", zh: "还没有消息"}
     say:
-      en: "A first select had a default case. No sender was there, so the default ran and nobody waited. Now main is busy for 50 milliseconds."
-      zh: "第一个 select 带有 default 分支。当时没有发送者，于是执行 default，没有等待。接下来 main 要忙 50 毫秒。"
+      en: "Nobody was sending, so a first select took its default case and did not wait. Now main is busy for 50 ms."
+      zh: "当时没有人发送，所以第一个 select 走了 default，没有等待。接下来 main 要忙 50 毫秒。"
   - when: goroutine mail blocks on select
-    ask: {en: "Both are ready to send. Which of them will main hear first?", zh: "两边都准备好发送。main 会先收到哪一个？"}
+    if: NEWS > 0 and not heard
+    name: both
     look: channel mail
+    mark: {en: "both ready", zh: "都已就绪"}
     say:
-      en: "Both sources want to send and wait, each in a select of its own: for main to receive, or for quit to be closed."
-      zh: "两个消息源都想发送，各自在自己的 select 中等待：等 main 来接收，或等 quit 被关闭。"
-  - when: goroutine main blocks on select
+      en: "Both sources wait with something to send. News has waited longer, and stands first in the select."
+      zh: "两个消息源都在等待发送。news 等得更久，在 select 里也排在前面。"
+    ask: {en: "Which will main hear first?", zh: "main 会先收到哪一个？"}
+    answers:
+      - {en: "news", if: heard == 'news'}
+      - {en: "mail", if: heard == 'mail'}
+  - when: 'prints ": 1"'
     look: goroutine main
+    mark: {en: "select picks", zh: "select 选择"}
     say:
-      en: "Main came back and found two senders. The seed decided which of the two it heard first. Now nobody has anything, so main waits for news, mail and a timer at once."
-      zh: "main 回来时有两个发送者在等，先听哪一个由种子决定。现在谁都没有消息，main 同时等待 news、mail 和一个定时器。"
-  - when: prints "nothing for"
+      - if: both
+        en: "Main heard ${heard} first, by chance. Among ready cases select draws lots: neither order nor waiting time counts."
+        zh: "main 先收到 ${heard}，纯属偶然。select 在就绪的分支中随机选择：与顺序和等待时间无关。"
+      - en: "Only ${heard} had something to send, so select had no choice to make."
+        zh: "只有 ${heard} 有消息要发，所以 select 无需选择。"
+  - when: 'prints "nothing for"'
     look: channel quit
+    mark: {en: "timeout", zh: "超时"}
     say:
-      en: "Each round of the loop sets a new timer. This one fired before anybody spoke, so main closes quit: a closed channel tells all who listen, however many they are."
-      zh: "循环的每一轮都设一个新的定时器。这一次它先到期了，于是 main 关闭 quit：关闭的通道会通知所有监听者，不论有多少个。"
+      en: "Nobody spoke for ${TIMEOUT_MS} ms, so the third case won: a timer. Main closes quit, which tells all who listen at once."
+      zh: "${TIMEOUT_MS} 毫秒内没有消息，第三个分支定时器胜出。main 关闭 quit，一次通知所有监听者。"
   - when: end
-    look: output
+    if: verdict == 'ok'
+    mark: {en: "all left", zh: "全部退出"}
     say:
-      en: "Both sources have left, and main with them."
-      zh: "两个消息源都已退出，main 也随之返回。"
+      en: "Both sources saw quit closed and left, and main with them."
+      zh: "两个消息源都看到 quit 已关闭并退出，main 也随之返回。"
+    try:
+      - say: {en: "Draw lots 100 times", zh: "随机试 100 次"}
+        if: both
+        seeds: 100

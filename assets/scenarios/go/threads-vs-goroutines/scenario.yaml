@@ -6,6 +6,10 @@ about: >-
   threads of the operating system on the same four cores. What is lost to creating and switching, and
   how much memory does it take? Set TASKS to 10000, or THREADS to 20 for a pool: that takes the
   least memory, so the last invariant fails, and the most time.
+promise: {en: "Two hundred tasks wait. Count the threads it takes.", zh: "两百个任务在等待，要用多少线程？"}
+stage: cores
+level: hard
+rank: 140
 until: 120s
 topology:
   zones: [{name: a}]
@@ -27,40 +31,69 @@ invariants:
   - 'prints "threads: all ${TASKS} tasks are done"'
   - 'prints "goroutines took fewer threads: true"'
   - 'prints "goroutines took less memory: true"'
+values:
+  idle: 'last "SCHED * idleprocs={}"'
+  threads: 'last "SCHED * threads={}"'
+  go_threads: 'last "most threads at once {}"'
+  os_threads: 'last "most threads at once * {}"'
+  go_kib: 'last "memory, touched (KiB) {}."'
+  os_kib: 'last "memory, touched (KiB) * {}."'
+  go_ms: 'last "elapsed (ms) {}."'
+  os_ms: 'last "elapsed (ms) * {}."'
+result:
+  value: go_threads
+  say: {en: "Threads: ${go_threads} against ${os_threads}", zh: "线程数：${go_threads} 对 ${os_threads}"}
 story:
   - when: start
-    look: machine
+    mark: {en: "start", zh: "开始"}
     say:
-      en: "A machine with four cores. A thread is the operating system's: it has a big stack, and the kernel changes from one to the next, in 1 to 5 microseconds. A goroutine is the program's own: it starts with a stack of 2 KiB, and Go's scheduler changes goroutines on one thread in about 0.2 microseconds."
-      zh: "一台四核机器。线程属于操作系统：栈很大，由内核切换，一次约 1 到 5 微秒。goroutine 属于程序自己：栈从 2 KiB 起步，Go 的调度器在同一个线程上切换它们，一次约 0.2 微秒。"
-  - when: 'prints "as goroutines:"'
-    look: output
+      en: "Tasks arrive at four cores, ${TASKS} at once. Each computes a little and waits ${IO_MS} ms for the network. First they run as goroutines."
+      zh: "${TASKS} 个任务同时来到四个核上。每个计算一会儿，再等网络 ${IO_MS} 毫秒。它们先以协程运行。"
+    ask: {en: "How many threads will Go need for them?", zh: "Go 需要多少个线程？"}
+    answers:
+      - {en: "up to 4", zh: "不超过 4", if: go_threads <= 4}
+      - {en: "5 to 30", zh: "5 到 30", if: go_threads <= 30}
+      - {en: "many more", zh: "多得多", if: go_threads > 30}
+    truth: "${go_threads}"
+  - when: 'prints "SCHED"'
+    if: idle == 0
+    mark: {en: "cores busy", zh: "核都在忙"}
     say:
-      en: "The tasks begin as goroutines. Go has four processors (P), one for each core, each with a queue of at most 256 goroutines and one place to run next. What does not fit goes to a global queue. A P without work steals half of another's queue."
-      zh: "任务先以 goroutine 的形式开始。Go 有四个处理器（P），每核一个，各有最多 256 个 goroutine 的队列和一个“下一个运行”的位置。放不下的进入全局队列。没活干的 P 会偷走别人队列的一半。"
-  - when: 'prints "SCHED 8ms"'
-    ask: {en: "Soon two hundred goroutines will wait for the network. How many threads does that take?", zh: "很快会有两百个 goroutine 等待网络。这需要多少个线程？"}
-    look: output
+      en: "All four cores are taken, with ${threads} threads in all. Go switches goroutines on a thread by itself, without the kernel."
+      zh: "四个核都被占用，一共 ${threads} 个线程。Go 自己在线程上切换协程，不经过内核。"
+  - when: 'prints "SCHED"'
+    if: idle == 4 and now < IO_MS * 1ms
+    mark: {en: "all parked", zh: "全部挂起"}
     say:
-      en: "A line as GODEBUG=schedtrace=8 prints it: every P is busy, others wait in the global queue (runqueue) and in those of the Ps (in brackets), and yet there are only five threads."
-      zh: "这是 GODEBUG=schedtrace=8 会打印的一行：每个 P 都在忙，其余的 goroutine 在全局队列（runqueue）和各 P 的队列（方括号）里等待，而线程只有五个。"
-  - when: 'prints "SCHED 16ms"'
-    look: output
+      en: "The cores are idle. A goroutine that waits for the network is parked and holds no thread: there are only ${threads}."
+      zh: "核都空闲了。等待网络的协程被挂起，不占线程：线程只有 ${threads} 个。"
+  - when: 'prints "SCHED"'
+    if: threads > 6 and SYSCALL_US > 0
+    mark: {en: "system calls", zh: "系统调用"}
     say:
-      en: "Two hundred goroutines wait for I/O and hold no thread: they are parked, and one thread waits in the network poller for all of them. All four Ps are idle."
-      zh: "两百个 goroutine 在等待 I/O，却不占用线程：它们被挂起，由一个线程在网络轮询器里替所有人等待。四个 P 都空闲。"
-  - when: 'prints "SCHED 56ms"'
-    look: output
-    say:
-      en: "There are more threads now. A blocking system call does hold its thread; after 20 microseconds or more, sysmon takes the P away and gives it to another thread, so that the other goroutines go on."
-      zh: "线程变多了。阻塞的系统调用确实会占住线程；过了 20 微秒以上，sysmon 把 P 拿走交给另一个线程，于是其他 goroutine 继续运行。"
+      en: "Now there are ${threads} threads. A blocking system call does hold its thread, so Go gives the core to another one."
+      zh: "现在有 ${threads} 个线程。阻塞的系统调用确实会占住线程，所以 Go 把核交给另一个线程。"
   - when: 'prints "as threads:"'
-    look: machine
+    name: again
+    mark: {en: "as threads", zh: "改用线程"}
     say:
-      en: "The same tasks again, each on a thread of its own. Making one takes about 20 microseconds, and a thread that waits for I/O keeps its stack. A pool saves memory, but then tasks wait for a free thread."
-      zh: "同样的任务，这次每个都有自己的线程。创建一个线程约需 20 微秒，等待 I/O 的线程也一直占着自己的栈。线程池省内存，但任务要排队等空闲线程。"
+      - if: THREADS == 0
+        en: "The same tasks again, each on a thread of its own. The kernel must make every one of them, with a stack."
+        zh: "同样的任务再来一次，每个都有自己的线程。内核要逐个创建它们，各带一个栈。"
+      - en: "The same tasks again, on a pool of ${THREADS}. A task keeps its thread also while it only waits."
+        zh: "同样的任务再来一次，线程池大小为 ${THREADS}。任务即使只是等待，也占着线程。"
+  - when: at 0s
+    if: now > again + IO_MS * 1ms and IO_MS > 0
+    mark: {en: "threads wait", zh: "线程在等待"}
+    say:
+      en: "Each task that waits for the network keeps a whole thread waiting, and its memory."
+      zh: "每个等待网络的任务都让一整个线程跟着等待，并占着它的内存。"
   - when: end
-    look: output
+    mark: {en: "compared", zh: "比较"}
     say:
-      en: "Same work, but threads lose much more to creating and switching, and take more memory. Goroutines do not compute faster: they are cheap to have while they wait."
-      zh: "工作量相同，但线程在创建和切换上损失得多，占的内存也多。goroutine 并不会算得更快：便宜的是让它们等着。"
+      en: "As goroutines: ${go_threads} threads, ${go_kib} KiB, ${go_ms} ms. As threads: ${os_threads}, ${os_kib} KiB, ${os_ms} ms. Goroutines compute no faster; they are cheap while they wait."
+      zh: "协程：${go_threads} 个线程，${go_kib} KiB，${go_ms} 毫秒。线程：${os_threads} 个，${os_kib} KiB，${os_ms} 毫秒。协程并不算得更快，只是等待时很便宜。"
+    try:
+      - say: {en: "Use a pool of 20", zh: "用 20 个线程的池"}
+        if: THREADS == 0
+        set: {THREADS: 20}

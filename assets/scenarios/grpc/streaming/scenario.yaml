@@ -4,6 +4,10 @@ about: >-
   A server streams two hundred messages of a kilobyte; its client takes ten, rests for 50 ms, takes
   ten more. Nobody loses anything and nobody's memory fills up: HTTP/2's flow control holds the
   sender back. Then the client sends a stream, and both converse.
+promise: {en: "Watch a slow reader hold a fast sender back.", zh: "看慢的读者如何拖住快的发送者。"}
+stage: messages
+level: medium
+rank: 180
 until: 30s
 topology:
   nodes: [{name: server}, {name: client}]
@@ -17,23 +21,63 @@ knobs:
   READ_MS: {default: 50, min: 0, max: 1000, about: "How long the reader rests after ten, in milliseconds"}
 expose: [{node: server, port: 50051, protocol: grpc}]
 invariants: [no-panic, 'prints "the sum of 1 to 100 is 5050"']
+values:
+  sent: 'last "Count: sent {} of"'
+  held: 'last "held back for {}"'
+  received: 'last "received {} numbers"'
+  took: 'last "numbers in {}"'
+result:
+  value: held
+  say: {en: "Sender held back: ${held}", zh: "发送者被拖住 ${held}"}
 story:
   - when: start
-    look: server
-    say: {en: "One call, many messages: the client asks for a range of numbers, and the server answers with a stream.", zh: "一次调用，许多消息：客户端请求一段数字，服务器以流来回答。"}
+    mark: {en: "start", zh: "开始"}
+    say:
+      en: "One call, a stream of answers: ${COUNT} of ${BYTES} bytes each. After every ten, the client rests for ${READ_MS} ms."
+      zh: "一次调用，回答是一个流：${COUNT} 条，每条 ${BYTES} 字节。客户端每读十条休息 ${READ_MS} 毫秒。"
   - when: goroutine h2 stream starts
-    ask: {en: "The server sends much faster than the client reads. Where will the messages pile up?", zh: "服务器发送得比客户端读取快得多。消息会堆积在哪里？"}
     look: goroutine h2 stream
-    say: {en: "The server may send 65,535 bytes before it must wait: each stream has a window, and so has the connection. What the client has read is given back with WINDOW_UPDATE frames.", zh: "服务器最多可以发送 65,535 字节，然后必须等待：每个流有一个窗口，连接也有一个。客户端读完的部分用 WINDOW_UPDATE 帧归还。"}
-  - when: 'prints "Count: sent 100"'
-    look: output
-    say: {en: "The first messages left at once. Since then the server is held back: its send suspends until the window opens. That is back-pressure: the slow reader sets the pace, and the messages that wait are few.", zh: "最初的消息立刻发出。此后服务器被拖住：它的发送挂起，直到窗口打开。这就是背压：慢的读者决定节奏，等待的消息很少。"}
-  - when: 'prints "received 200 numbers"'
-    look: output
-    say: {en: "All numbers arrived, in order. How long the server was held back is nearly how long the reader rested.", zh: "所有数字都按顺序到达。服务器被拖住的时间几乎就是读者休息的时间。"}
+    mark: {en: "stream begins", zh: "流开始"}
+    say:
+      en: "The request has arrived. The server could produce all its messages this very instant."
+      zh: "请求到了。服务器此刻就能产生全部消息。"
+    ask: {en: "What becomes of what the client has not read?", zh: "客户端还没读的消息会怎样？"}
+    answers:
+      - {en: "it is dropped", zh: "被丢弃"}
+      - {en: "all is buffered", zh: "全部缓冲", if: received and held == 0s}
+      - {en: "the sender waits", zh: "发送者等待", if: held > 0s}
+  - when: 'prints "Count: sent"'
+    if: held > 0s
+    mark: {en: "held back", zh: "被拖住"}
+    say:
+      en: "By message ${sent} the server has waited ${held}. Its window was used up, and opens only when the client has read and sends WINDOW_UPDATE."
+      zh: "到第 ${sent} 条时，服务器已等了 ${held}。窗口用完了，要等客户端读取并发来 WINDOW_UPDATE 才会打开。"
+  - when: 'prints "received "'
+    mark: {en: "stream ends", zh: "流结束"}
+    say:
+      - if: received == COUNT and held > 0s
+        en: "Everything is read after ${took}. The server could never run far ahead, so nobody's memory filled up: that is back-pressure."
+        zh: "${took} 后全部读完。服务器无法领先太多，所以谁的内存都不会被占满：这就是背压。"
+      - if: received == COUNT
+        en: "Everything is read after ${took}. It all fitted into window and buffer, so the server never waited."
+        zh: "${took} 后全部读完。窗口和缓冲区装得下，所以服务器从未等待。"
   - when: 'prints "the sum"'
-    look: output
-    say: {en: "Now the client streams: a hundred messages, one answer at the end.", zh: "现在由客户端发送流：一百条消息，最后一个回答。"}
+    mark: {en: "client streams", zh: "客户端发送流"}
+    say:
+      en: "That was the other way round: the client streamed a hundred numbers, and got one answer, their sum."
+      zh: "这次方向相反：客户端以流发送一百个数，得到一个回答，即它们的和。"
+  - when: 'prints "twice 3"'
+    name: talked
+    mark: {en: "both stream", zh: "双向流"}
+    say:
+      en: "Last, both streamed on one call: three questions and three answers, a round trip each."
+      zh: "最后双方在同一次调用里收发：三问三答，各用一个往返。"
+    try:
+      - say: {en: "Read without rests", zh: "不停地读"}
+        set: {READ_MS: 0}
   - when: end
-    look: output
-    say: {en: "At last both stream at once on one call; each question and answer takes a round trip of 10 ms. Set READ_MS to 0 and see how the link's bandwidth takes over as the limit.", zh: "最后双方在同一次调用里同时发送流；每次问答需要 10 ms 的往返。把 READ_MS 设为 0，看看链路带宽如何成为新的上限。"}
+    if: not talked
+    mark: {en: "time is up", zh: "时间到"}
+    say:
+      en: "The run's time is up, and the client is not through yet. A stream goes no faster than its reader and its link."
+      zh: "运行时间到了，客户端还没有完成。流不会比读者和链路更快。"

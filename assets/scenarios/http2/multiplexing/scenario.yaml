@@ -4,6 +4,10 @@ about: >-
   A page has many small parts, a large one and a slow one. A browser loads it over six connections
   of HTTP/1.1, then over one of HTTP/2; first over a clean link, then over one that loses packets.
   Who has to wait for whom?
+promise: {en: "Race one connection against six, then lose packets.", zh: "一条连接对六条，再加上丢包。"}
+stage: messages
+level: hard
+rank: 200
 until: 120s
 topology:
   nodes: [{name: server}, {name: near}, {name: far}]
@@ -19,26 +23,77 @@ knobs:
   BYTES: {default: 8000, min: 1, max: 100000, about: How long a small part is}
   SLOW_MS: {default: 300, min: 0, max: 10000, about: How long the server thinks about the slow part}
 invariants: [no-panic, 'prints "clean link: done"', 'prints "lossy link: done"']
+values:
+  clean_1: 'last "clean link, HTTP/1.1: * all after {} ms"'
+  clean_2: 'last "clean link, HTTP/2: * all after {} ms"'
+  lossy_1: 'last "lossy link, HTTP/1.1: * all after {} ms"'
+  lossy_2: 'last "lossy link, HTTP/2: * all after {} ms"'
+result:
+  value: lossy_2
+  say:
+    en: "With losses: HTTP/2 ${lossy_2} ms, HTTP/1.1 ${lossy_1} ms"
+    zh: "丢包时：HTTP/2 ${lossy_2} 毫秒，HTTP/1.1 ${lossy_1} 毫秒"
 story:
   - when: start
     look: near
-    say: {en: "Two machines ask one server for the same page: 30 small parts, a large one, and a slow one that the server needs 300 ms for. A packet takes 30 ms each way. The way to \"near\" is clean; the way to \"far\" loses one packet in twenty.", zh: "两台机器向同一台服务器请求同一个页面：30 个小部分、一个大的，和一个服务器需要 300 ms 的慢的。数据包单程 30 ms。通往 near 的路是干净的；通往 far 的路每二十个包丢一个。"}
-  - when: 'prints "clean link, HTTP/1.1: small/1 "'
-    look: near
-    say: {en: "HTTP/1.1 first. A connection carries one request at a time, so a browser opens several, six at most. Each begins with a handshake, a round trip of 60 ms. One of them now waits for the slow part and one is busy with the large part, so four are left for all the small ones.", zh: "先看 HTTP/1.1。一条连接一次只能承载一个请求，所以浏览器会打开几条，最多六条。每条都从一次握手开始，往返 60 ms。其中一条在等慢的部分，一条忙于大的部分，剩下四条承担所有小的部分。"}
+    mark: {en: "start", zh: "开始"}
+    say:
+      en: "A page has ${RESOURCES + 2} parts, one of them large and one slow. It is loaded with HTTP/1.1, then with HTTP/2."
+      zh: "一个页面有 ${RESOURCES + 2} 个部分，其中一个大，一个慢。先用 HTTP/1.1 加载，再用 HTTP/2。"
   - when: 'prints "clean link, HTTP/1.1: small/5 "'
-    look: output
-    say: {en: "This part was asked for only when a connection had become free: look how the times come in groups, a round trip apart. Waiting behind another request, although it has nothing to do with yours, is called head-of-line blocking.", zh: "这个部分要等到有连接空闲才被请求：看时间如何成组出现，相隔一个往返。排在与己无关的请求后面等待，叫做队头阻塞。"}
+    look: near
+    mark: {en: "six connections", zh: "六条连接"}
+    say:
+      en: "HTTP/1.1 carries one request at a time, so the browser opens six connections. All other parts wait until one is free."
+      zh: "HTTP/1.1 一次只承载一个请求，所以浏览器打开六条连接。其余部分要等到有连接空闲。"
   - when: 'prints "clean link, HTTP/2: small/1 "'
     look: near
-    say: {en: "Now HTTP/2. One connection, one handshake, and all requests leave at once, each as a stream with a number of its own. The server answers the streams in turns, a frame each, and the slow part holds nobody up.", zh: "现在看 HTTP/2。一条连接，一次握手，所有请求同时发出，各自是一个有编号的流。服务器轮流回答各个流，每次一帧，慢的部分不会耽误任何人。"}
+    mark: {en: "one connection", zh: "一条连接"}
+    say:
+      en: "HTTP/2 asks for many parts at once on one connection, each on a stream of its own. The slow part holds nobody up."
+      zh: "HTTP/2 在一条连接上同时请求许多部分，各占一个流。慢的部分不会耽误别人。"
   - when: 'prints "clean link: done"'
-    ask: {en: "Now a link that loses packets. Is one connection still better than six?", zh: "现在换成会丢包的链路。一个连接仍然比六个好吗？"}
-    look: output
-    say: {en: "Compare the two lines with \"all after\": over the clean link HTTP/2 is ahead with a sixth of the connections. What is left is the time of the slow part, and it would not be faster if it were alone.", zh: "比较带有 all after 的两行：在干净的链路上，HTTP/2 用六分之一的连接就领先了。剩下的是慢的部分所需的时间，它单独运行也不会更快。"}
-  - when: 'prints "lossy link, HTTP/2: small/1 "'
+    mark: {en: "clean link", zh: "干净的链路"}
+    say:
+      en: "On the clean link, HTTP/1.1 took ${clean_1} ms and HTTP/2 ${clean_2} ms. The link to the other machine loses one packet in twenty."
+      zh: "在干净的链路上，HTTP/1.1 用了 ${clean_1} 毫秒，HTTP/2 用了 ${clean_2} 毫秒。通往另一台机器的链路每二十个包丢一个。"
+    ask: {en: "Which is faster there?", zh: "在那里哪个更快？"}
+    answers:
+      - {en: "HTTP/1.1", if: lossy_1 < lossy_2}
+      - {en: "HTTP/2", if: lossy_1 >= lossy_2}
+  - when: packet is lost
+    if: clean_2 and not lossy_1
     look: far
-    say: {en: "The same over the lossy link. TCP promises its bytes in order, so behind a lost packet everything waits until it has been sent again: also the frames of streams that lost nothing. With six connections one stops and five go on. Besides, TCP takes a loss for a sign of congestion and halves its rate; with one connection that is the rate of the whole page.", zh: "在会丢包的链路上再来一次。TCP 保证字节有序，所以丢失的包后面的一切都要等它重发：包括没有丢失任何东西的流。六条连接时，一条停下，五条继续。此外，TCP 把丢包当作拥塞的信号并把速率减半；只有一条连接时，那就是整个页面的速率。"}
+    mark: {en: "loss, HTTP/1.1", zh: "HTTP/1.1 丢包"}
+    say:
+      en: "A packet is lost. With HTTP/1.1 that concerns one connection; the others go on."
+      zh: "一个包丢了。在 HTTP/1.1 下这只影响一条连接；其余的继续。"
+  - when: packet is lost
+    if: clean_2 and lossy_1 and not lossy_2
+    look: far
+    mark: {en: "loss, HTTP/2", zh: "HTTP/2 丢包"}
+    say:
+      en: "Now HTTP/2 has its turn. TCP delivers in order, so behind lost data all streams wait, also those that lost nothing."
+      zh: "现在轮到 HTTP/2。TCP 按顺序交付，所以数据一丢，所有流都要等，包括没丢东西的流。"
+  - when: 'prints "link: done"'
+    if: clean_2 and lossy_2
+    name: over
+    mark: {en: "lossy link", zh: "丢包的链路"}
+    say:
+      - if: lossy_1 < lossy_2
+        en: "With losses, HTTP/1.1 took ${lossy_1} ms and HTTP/2 ${lossy_2} ms. On one connection a loss slows everything, which is why HTTP/3 gave TCP up."
+        zh: "丢包时，HTTP/1.1 用了 ${lossy_1} 毫秒，HTTP/2 用了 ${lossy_2} 毫秒。只有一条连接时，丢包会拖慢一切，所以 HTTP/3 放弃了 TCP。"
+      - en: "With losses, HTTP/1.1 took ${lossy_1} ms and HTTP/2 ${lossy_2} ms. This time one connection was no worse: it depends on which packets are hit."
+        zh: "丢包时，HTTP/1.1 用了 ${lossy_1} 毫秒，HTTP/2 用了 ${lossy_2} 毫秒。这次一条连接并不差：结果取决于丢的是哪些包。"
+    try:
+      - say: {en: "Make the parts small", zh: "把各部分变小"}
+        if: BYTES > 1000
+        set: {BYTES: 1000}
+      - say: {en: "Try it 20 times", zh: "试 20 次"}
+        seeds: 20
   - when: end
-    look: output
-    say: {en: "Over the lossy link six connections win with most seeds. HTTP/2 has moved the head-of-line blocking from HTTP into TCP, and that is why HTTP/3 gave TCP up. Try another seed, then SLOW_MS, or BYTES=1000: with less to send there is less to lose, and HTTP/2 is ahead again.", zh: "在会丢包的链路上，多数种子下六条连接获胜。HTTP/2 把队头阻塞从 HTTP 移到了 TCP，所以 HTTP/3 放弃了 TCP。试试别的种子，再试 SLOW_MS，或 BYTES=1000：发送得少，丢得也少，HTTP/2 又会领先。"}
+    if: not over
+    mark: {en: "time is up", zh: "时间到"}
+    say:
+      en: "The run ends after ${now}, and the page is still loading."
+      zh: "运行在 ${now} 后结束，页面仍在加载。"

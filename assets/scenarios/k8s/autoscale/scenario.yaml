@@ -3,6 +3,10 @@ title: More pods when there is more to do
 about: >-
   A HorizontalPodAutoscaler keeps the processors of a Deployment half busy. Requests begin to come
   in, and stop again. Watch how late it follows, up and down, and why it should not follow at once.
+promise: {en: "See how late pods come, and how long they stay.", zh: "看 Pod 来得多晚，留得多久。"}
+stage: cluster
+level: medium
+rank: 260
 until: 600s
 topology:
   nodes: [{name: cp, cores: 2, memory: 4Gi}, {name: node-1, cores: 4, memory: 8Gi}, {name: node-2, cores: 4, memory: 8Gi}]
@@ -58,20 +62,68 @@ faults:
   - {at: 130s, on: cp, run: kubectl top pods}
 expose: [{node: cp, port: 6443}]
 invariants: [no-panic, no-deadlock]
+values:
+  ready: pods web-* in ready
+  all: pods web-*
+  most: 'most "%/*% 1 10 {}"'
+result:
+  value: most
+  say: {en: "Pods at most: ${most}", zh: "最多 ${most} 个 Pod"}
 story:
   - when: start
-    look: cp
-    say: {en: "One pod, which asks for a fifth of a core. Each request takes 100 ms of it: five a second need half a core.", zh: "一个 Pod，请求五分之一个核。每个请求要用 100 毫秒：每秒五个请求需要半个核。"}
+    mark: {en: "start", zh: "开始"}
+    say:
+      en: "One pod, which has asked for 0.2 cores. An autoscaler may add pods, up to ten, so that each uses about ${TARGET} % of that."
+      zh: "一个 Pod，申请了 0.2 个核。自动伸缩器可以把 Pod 加到十个，使每个大约用到申请量的 ${TARGET} %。"
   - when: 'prints "load: begins"'
-    look: output
-    say: {en: "Requests begin. The kubelets measure, the metrics server asks them every 15 seconds, and the autoscaler reads that every 15 seconds: its picture is always old.", zh: "请求开始。kubelet 进行测量，metrics-server 每 15 秒询问一次，自动伸缩器每 15 秒读取一次：它看到的总是过去。"}
-  - when: at 75s
-    ask: {en: "The requests will end soon. How long will it keep its pods?", zh: "请求很快就会结束。它会把这些 Pod 保留多久？"}
-    look: output
-    say: {en: "It sees more than 200 % of what is requested and wants four or five pods: replicas times usage over target.", zh: "它看到使用率超过请求量的 200%，于是想要四五个 Pod：副本数乘以使用率除以目标值。"}
+    name: begins
+    mark: {en: "load begins", zh: "负载开始"}
+    say:
+      en: "Requests come in, ${RATE} a second. They need ${RATE * 50} % of what the one pod has asked for."
+      zh: "请求来了，每秒 ${RATE} 个。它们需要这个 Pod 申请量的 ${RATE * 50} %。"
+    ask: {en: "When will there be more pods?", zh: "什么时候会有更多 Pod？"}
+    answers:
+      - {en: "within 10 s", zh: "10 秒内", if: grows - begins < 10s}
+      - {en: "later", zh: "更晚", if: grows}
+      - {en: "never", zh: "不会有", if: ends}
+    truth: "${grows - begins}"
+  - when: cluster changes
+    if: ready > 1 and ready == all
+    name: grows
+    mark: {en: "more pods", zh: "Pod 增加"}
+    say:
+      en: "${ready} pods, after ${now - begins}. Use is measured every 15 s and read every 15 s: the autoscaler always sees the past."
+      zh: "${now - begins} 后有了 ${ready} 个 Pod。用量每 15 秒测一次，又每 15 秒读一次：伸缩器看到的总是过去。"
   - when: 'prints "load: of"'
-    look: output
-    say: {en: "The requests have ended. It sees that soon, and yet keeps its pods: it takes the highest wish of the last five minutes.", zh: "请求已结束。它很快就看到了，但仍保留 Pod：它采用最近五分钟内的最高期望值。"}
+    name: ends
+    mark: {en: "load ends", zh: "负载结束"}
+    say:
+      - if: all > 1
+        en: "The requests have ended. ${all} pods have nothing to do."
+        zh: "请求结束了。${all} 个 Pod 无事可做。"
+      - en: "The requests have ended, and the autoscaler has seen no reason for a second pod."
+        zh: "请求结束了，伸缩器一直没有理由增加第二个 Pod。"
+    ask:
+      - if: all > 1
+        en: "How long will they stay?"
+        zh: "它们还会保留多久？"
+    answers:
+      - {en: "half a minute", zh: "半分钟", if: shrinks - ends < 1m}
+      - {en: "5 minutes", zh: "5 分钟", if: shrinks}
+      - {en: "for good", zh: "一直保留", if: verdict != 'running'}
+    truth: "${shrinks - ends}"
+  - when: cluster changes
+    if: ends and grows and all == 1
+    name: shrinks
+    mark: {en: "one pod", zh: "一个 Pod"}
+    say:
+      en: "One pod is left. The autoscaler keeps to its highest wish of the last five minutes, in case the load comes back."
+      zh: "只剩一个 Pod。伸缩器采用最近五分钟内最高的期望值，以防负载再次到来。"
+    try:
+      - say: {en: "Aim at 90 %", zh: "把目标设为 90 %"}
+        if: TARGET < 90
+        set: {TARGET: 90}
   - when: end
-    look: output
-    say: {en: "Five minutes after the last busy measurement, one pod is left. Would it help to forget sooner, if the load came in waves of two minutes?", zh: "最后一次繁忙测量的五分钟之后，只剩一个 Pod。如果负载以两分钟为周期起伏，早点缩容有好处吗？"}
+    if: grows and not shrinks
+    mark: {en: "time is up", zh: "时间到"}
+    say: {en: "The run ends with ${all} pods still there.", zh: "运行结束时还有 ${all} 个 Pod。"}

@@ -3,6 +3,10 @@ title: Emptying a node without breaking the service
 about: >-
   Two nodes are drained for maintenance. A PodDisruptionBudget says that two of three pods must be
   available at any time, and a new pod needs a while before it is. See who has to wait for whom.
+promise: {en: "Empty two nodes while a budget says \"not yet\".", zh: "清空两个节点，而预算说“再等等”。"}
+stage: cluster
+level: medium
+rank: 280
 until: 150s
 topology:
   nodes: [{name: cp, cores: 2, memory: 4Gi}, {name: node-1, cores: 4, memory: 8Gi}, {name: node-2, cores: 4, memory: 8Gi}, {name: node-3, cores: 4, memory: 8Gi}]
@@ -42,20 +46,61 @@ faults:
   - {at: 130s, on: cp, run: kubectl uncordon node-1 node-2}
 expose: [{node: cp, port: 6443}]
 invariants: [no-panic, no-deadlock, 'prints "node/node-1 drained"', 'prints "node/node-2 drained"', 'prints "node/node-1 uncordoned"']
+values:
+  ready: pods web-* in ready
+  refusals: 'count "would violate"'
+  drained: 'count " drained"'
+result:
+  value: refusals
+  say:
+    en: "Drained: ${drained} of 2; evictions refused: ${refusals}"
+    zh: "2 个节点清空了 ${drained} 个；驱逐被拒 ${refusals} 次"
 story:
   - when: start
-    look: cp
-    say: {en: "Three pods on three nodes. Each takes 15 seconds until it is ready.", zh: "三个节点上三个 Pod。每个需要 15 秒才就绪。"}
-  - when: 'prints "node/node-1 cordoned"'
-    ask: {en: "The budget wants two pods to be available. How many may leave at once?", zh: "预算要求有两个 Pod 可用。一次可以驱逐几个？"}
-    look: output
-    say: {en: "drain marks the nodes first, so that no new pod goes there, and then asks for an eviction of each pod. It does not delete: an eviction may be refused.", zh: "drain 先标记节点，使新 Pod 不再调度到那里，然后为每个 Pod 请求驱逐。它不直接删除：驱逐可以被拒绝。"}
-  - when: 'prints "would violate the pod"'
-    look: output
-    say: {en: "The second eviction is answered with 429: only two pods are available now, and the budget wants two. kubectl asks again every five seconds.", zh: "第二个驱逐得到 429：现在只有两个 Pod 可用，而预算要求两个。kubectl 每五秒重试一次。"}
+    mark: {en: "start", zh: "开始"}
+    say:
+      en: "Three pods, of which a budget wants ${MIN_AVAILABLE} to be ready at any time. A new one needs 15 s to get ready."
+      zh: "三个 Pod，预算要求任何时候都有 ${MIN_AVAILABLE} 个就绪。新的 Pod 要 15 秒才就绪。"
+  - when: 'prints "node/node-2 cordoned"'
+    name: begins
+    mark: {en: "drain begins", zh: "开始清空"}
+    say:
+      en: "node-1 and node-2 are to be emptied. They are closed to new pods; now kubectl asks to evict those that are there."
+      zh: "node-1 和 node-2 要被清空。它们不再接收新的 Pod；现在 kubectl 请求驱逐已有的。"
+    ask: {en: "When will both be empty?", zh: "两个节点何时清空？"}
+    answers:
+      - {en: "at once", zh: "立刻", if: empty - begins < 10s}
+      - {en: "after 15 s or more", zh: "至少 15 秒后", if: empty}
+      - {en: "never", zh: "永远不会", if: verdict != 'running'}
+    truth: "${empty - begins}"
+  - when: 'prints "would violate"'
+    mark: {en: "refused", zh: "被拒绝"}
+    say:
+      en: "An eviction is refused: the budget wants ${MIN_AVAILABLE} ready, and has none to spare. kubectl asks again every five seconds."
+      zh: "一次驱逐被拒绝：预算要求 ${MIN_AVAILABLE} 个就绪，没有多余的。kubectl 每五秒重试一次。"
   - when: 'prints "node/node-2 drained"'
-    look: output
-    say: {en: "The replacement of the first became ready, and the second could go.", zh: "第一个的替代者就绪之后，第二个才得以离开。"}
+    name: empty
+    mark: {en: "both empty", zh: "都已清空"}
+    say:
+      - if: refusals
+        en: "Both nodes are empty. The last pod could go only when a replacement was ready."
+        zh: "两个节点都空了。等替代者就绪后，最后一个 Pod 才得以离开。"
+      - en: "Both nodes are empty, and nothing was refused. The price: only ${ready} of three pods can serve now."
+        zh: "两个节点都空了，没有驱逐被拒绝。代价是：三个 Pod 中现在只有 ${ready} 个能服务。"
+  - when: cluster changes
+    if: empty and ready == 3
+    mark: {en: "all ready", zh: "全部就绪"}
+    say:
+      en: "Three pods are ready again, all on node-3. A budget trades the speed of maintenance for pods that serve."
+      zh: "三个 Pod 又都就绪了，全在 node-3 上。预算用维护的速度换取可用的 Pod。"
+    try:
+      - say: {en: "Demand all three", zh: "要求三个都就绪"}
+        set: {MIN_AVAILABLE: 3}
+      - say: {en: "Demand none", zh: "不作要求"}
+        set: {MIN_AVAILABLE: 0}
   - when: end
-    look: output
-    say: {en: "What would happen with MIN_AVAILABLE=3? A budget that allows nothing also blocks the maintenance of the cluster.", zh: "如果 MIN_AVAILABLE=3 会怎样？不允许任何中断的预算也会阻止集群的维护。"}
+    if: not empty and refusals
+    mark: {en: "still refused", zh: "仍被拒绝"}
+    say:
+      en: "After ${refusals} refusals the nodes are still not empty. A budget that can spare no pod blocks all maintenance."
+      zh: "被拒绝 ${refusals} 次后，节点仍未清空。一个 Pod 都不能少的预算会阻止所有维护。"

@@ -4,6 +4,10 @@ about: >-
   Four pods serve requests while all of them are replaced. How many requests are lost depends on
   three things: whether a new pod is asked if it is ready, whether an old one waits before it ends,
   and whether it lets running requests finish.
+promise: {en: "Replace every pod without losing a request, or lose some.", zh: "替换所有 Pod，能否不丢一个请求？"}
+stage: cluster
+level: medium
+rank: 240
 until: 120s
 topology:
   nodes: [{name: cp, cores: 2, memory: 4Gi}, {name: node-1, cores: 4, memory: 8Gi}, {name: node-2, cores: 4, memory: 8Gi}]
@@ -57,20 +61,74 @@ faults:
   - {at: 110s, on: cp, run: kubectl get replicasets}
 expose: [{node: cp, port: 6443}]
 invariants: [no-panic, no-deadlock]
+values:
+  all: pods web-*
+  starting: pods web-* in starting
+  ending: pods web-* in ending
+  requests: 'last "load: of {} requests"'
+  failed: 'last "requests {} failed"'
+result:
+  value: failed
+  fails_if: failed > 0
+  say: {en: "${failed} of ${requests} requests failed", zh: "${requests} 个请求中 ${failed} 个失败"}
 story:
   - when: start
-    look: cp
-    say: {en: "A Deployment of four pods, a Service before them, and a pod that asks for a page ten times a second.", zh: "一个有四个 Pod 的 Deployment，前面有一个 Service，还有一个每秒请求十次页面的 Pod。"}
+    mark: {en: "start", zh: "开始"}
+    say:
+      en: "A Service spreads requests over four pods, ${RATE} a second. A pod that has just started needs three seconds before it can answer."
+      zh: "Service 把请求分给四个 Pod，每秒 ${RATE} 个。刚启动的 Pod 要三秒后才能回答。"
   - when: 'prints "deployment.apps/web restarted"'
-    ask: {en: "Ten requests come in each second while every pod is replaced. How many will fail?", zh: "替换所有 Pod 期间每秒有十个请求。会有多少个失败？"}
-    look: output
-    say: {en: "All pods are to be replaced: at most one more than four at a time, and at least three that are available.", zh: "所有 Pod 都要被替换：同时最多比四个多一个，至少有三个可用。"}
-  - when: at 45s
-    look: node-1
-    say: {en: "A new pod runs but is not ready: its probe is answered with 503 while it warms up, so the Service does not send it anything yet. An old pod is Terminating and still serves: preStop holds its SIGTERM back until every kube-proxy has heard that it is leaving.", zh: "新 Pod 已运行但未就绪：预热期间探针得到 503，所以 Service 还不给它发送请求。旧 Pod 处于 Terminating 但仍在服务：preStop 推迟了 SIGTERM，直到每个 kube-proxy 都得知它要离开。"}
-  - when: 'prints "successfully rolled out"'
-    look: output
-    say: {en: "The last old pod is gone.", zh: "最后一个旧 Pod 已消失。"}
-  - when: end
-    look: output
-    say: {en: "Count the failed requests. Then set READINESS to null, or PRESTOP_SECONDS to 0, or DRAIN to false, and count again. Which of the three costs most?", zh: "数一数失败的请求。然后把 READINESS 设为 null，或把 PRESTOP_SECONDS 设为 0，或把 DRAIN 设为 false，再数一次。三者中哪一个代价最大？"}
+    mark: {en: "update begins", zh: "开始更新"}
+    say:
+      en: "All four pods are to be replaced while requests keep coming. At least three must count as ready at any time."
+      zh: "请求不断到来，同时四个 Pod 都要被替换。任何时候至少要有三个算作就绪。"
+    ask: {en: "How many requests will fail?", zh: "会有多少请求失败？"}
+    answers:
+      - {en: "none", zh: "没有", if: failed == 0}
+      - {en: "up to 15", zh: "不超过 15", if: failed <= 15}
+      - {en: "more", zh: "更多", if: failed > 15}
+    truth: "${failed}"
+  - when: at 42s
+    mark: {en: "new pods", zh: "新的 Pod"}
+    say:
+      - if: READINESS == 'null'
+        en: "Without a readiness probe, a pod counts as ready as soon as it runs. The Service sends it requests while it is still warming up."
+        zh: "没有就绪探针，Pod 一运行就算就绪。它还在预热，Service 就把请求发给它。"
+      - if: starting
+        en: "New pods run, but their readiness probe says \"not yet\". Until it says yes, the Service sends them nothing."
+        zh: "新的 Pod 已运行，但就绪探针说“还不行”。在探针通过之前，Service 不给它们发请求。"
+  - when: at 44500ms
+    mark: {en: "old pods", zh: "旧的 Pod"}
+    say:
+      - if: PRESTOP_SECONDS == 0
+        en: "An old pod stops the moment it is told to. Nodes hear of that a little later, and may send it requests until then."
+        zh: "旧的 Pod 一接到通知就停止。各节点稍后才得知，在此之前仍可能给它发请求。"
+      - if: ending
+        en: "An old pod that is told to end serves on for ${PRESTOP_SECONDS} s. That gives the nodes time to stop sending it requests."
+        zh: "接到结束通知的旧 Pod 会继续服务 ${PRESTOP_SECONDS} 秒。这让各节点来得及停止给它发请求。"
+  - when: cluster changes
+    if: now > 45s and all == 4 and starting + ending == 0
+    mark: {en: "all new", zh: "全部更新"}
+    say:
+      en: "Four new pods are ready, and the last old one is gone."
+      zh: "四个新的 Pod 已就绪，最后一个旧的也消失了。"
+  - when: 'prints "load: of"'
+    mark: {en: "the count", zh: "结果"}
+    say:
+      - if: failed == 0
+        en: "None of ${requests} requests failed: each met a pod that could answer it."
+        zh: "${requests} 个请求没有一个失败：每个都遇到了能回答的 Pod。"
+      - if: READINESS == 'null'
+        en: "${failed} of ${requests} requests failed. Without a probe, Kubernetes cannot tell a pod that runs from one that can answer."
+        zh: "${requests} 个请求中 ${failed} 个失败。没有探针，Kubernetes 分不清 Pod 只是在运行还是已能回答。"
+      - if: PRESTOP_SECONDS == 0
+        en: "${failed} of ${requests} requests failed, although every new pod was probed. Old ones have to outlive the news of their end."
+        zh: "${requests} 个请求中 ${failed} 个失败，尽管新的 Pod 都有探针。旧的 Pod 必须等到消息传开后再结束。"
+      - en: "${failed} of ${requests} requests failed, in spite of the probe and a wait of ${PRESTOP_SECONDS} s."
+        zh: "尽管有探针和 ${PRESTOP_SECONDS} 秒的等待，${requests} 个请求中仍有 ${failed} 个失败。"
+    try:
+      - say: {en: "Take the probe away", zh: "拿掉探针"}
+        if: PRESTOP_SECONDS > 0
+        set: {READINESS: "null"}
+      - say: {en: "Stop old pods at once", zh: "让旧 Pod 立刻停止"}
+        set: {PRESTOP_SECONDS: 0, READINESS: "{httpGet: {path: /ready, port: 8080}, periodSeconds: 1}"}

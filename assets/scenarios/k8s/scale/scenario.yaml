@@ -3,6 +3,10 @@ title: As many nodes as you like
 about: >-
   Every node has a kubelet that renews its lease and watches for its pods; every pod is a container
   with a process. Turn the knobs up to 5,000 nodes and see what the control plane has to do.
+promise: {en: "Grow a cluster from ten nodes to thousands.", zh: "把集群从十个节点加到几千个。"}
+stage: cluster
+level: medium
+rank: 320
 until: 600s
 knobs:
   NODES: {default: 10, min: 1, max: 5000, about: How many nodes the cluster has}
@@ -26,14 +30,40 @@ manifests:
           containers:
           - {name: web, image: "orrery/pause:1", resources: {requests: {cpu: 100m, memory: 64Mi}}}
 invariants: [no-panic, no-deadlock]
+values:
+  ready: pods web-* in ready
+  pending: pods web-* in pending
+result:
+  value: ready
+  say: {en: "${ready} of ${PODS} pods are ready", zh: "${PODS} 个 Pod 中 ${ready} 个就绪"}
 story:
   - when: start
-    look: cp
-    say: {en: "The nodes boot. Each kubelet registers its node and asks for the pods that are bound to it; there are none yet.", zh: "各节点启动。每个 kubelet 注册自己的节点，并询问绑定到它的 Pod；现在还没有。"}
+    mark: {en: "start", zh: "开始"}
+    say:
+      en: "Nodes: ${NODES}, with eight cores each. Pods wanted: ${PODS}, at a tenth of a core each."
+      zh: "${NODES} 个节点，各有八个核。需要 ${PODS} 个 Pod，各占十分之一个核。"
   - when: at 20s
-    ask: {en: "When all pods run and nothing changes any more, will the API server have anything to do?", zh: "所有 Pod 都在运行、不再有变化时，API server 还有事可做吗？"}
-    look: cp
-    say: {en: "One Deployment wants all the pods. Its ReplicaSet makes them in batches of 1, 2, 4 and so on, at most 500 at once; the scheduler binds them one by one.", zh: "一个 Deployment 需要所有 Pod。它的 ReplicaSet 按 1、2、4……的批量创建，每次最多 500 个；调度器则逐个绑定。"}
+    mark: {en: "pods placed", zh: "Pod 已分配"}
+    say:
+      - if: ready == PODS
+        en: "Every pod that was wanted runs. The scheduler places them one by one, and prefers nodes with much room."
+        zh: "需要的 Pod 都在运行。调度器逐个放置它们，优先选择空位多的节点。"
+      - en: "${ready} of ${PODS} pods are ready; ${pending} wait for a node. A node has room for 80 of them."
+        zh: "${PODS} 个 Pod 中 ${ready} 个已就绪；${pending} 个在等节点。每个节点放得下 80 个。"
+    ask:
+      en: "When nothing changes, what gives the API server work?"
+      zh: "没有变化时，什么还会给 API 服务器带来工作？"
+    answers:
+      - {en: "nothing", zh: "没有"}
+      - {en: "each node", zh: "每个节点", if: later}
+      - {en: "each pod", zh: "每个 Pod"}
   - when: at 120s
-    look: cp
-    say: {en: "Now it rests, and yet every node renews its lease every ten seconds. With 5,000 nodes, what would the API server be busy with?", zh: "现在集群空闲，但每个节点仍每十秒续约一次。如果有 5,000 个节点，API server 会忙些什么？"}
+    name: later
+    mark: {en: "heartbeats", zh: "心跳"}
+    say:
+      en: "A pod that runs causes no writes. But each node renews its lease every ten seconds: ${NODES * 6} writes a minute here, 30,000 with 5,000 nodes."
+      zh: "正在运行的 Pod 不产生写入。但每个节点每十秒续约一次：这里每分钟 ${NODES * 6} 次写入，5,000 个节点就是 30,000 次。"
+    try:
+      - say: {en: "Take 100 nodes", zh: "用 100 个节点"}
+        if: NODES < 100
+        set: {NODES: 100, PODS: 1000}

@@ -4,6 +4,10 @@ about: >-
   The smallest web server, and a client that asks it three things over a link of 5 ms. Every byte is
   a real one: the TCP handshake, the request, the response. Cut the link, or crash the server, and
   see what the client learns of it.
+promise: {en: "Follow one request, packet by packet.", zh: "逐个数据包跟踪一次请求。"}
+stage: messages
+level: easy
+rank: 150
 until: 30s
 topology:
   nodes: [{name: server}, {name: client}]
@@ -17,23 +21,46 @@ knobs:
   NAME: {default: World, about: Whom the server greets first}
 expose: [{node: server, port: 8080, protocol: http}, {node: server, port: 8082, protocol: http}]
 invariants: [no-panic, 'prints "200 Hello, ${NAME}! "', 'prints "connections: 1"']
+values:
+  connections: 'last "connections: {}"'
+  answers: 'count "200 Hello"'
 story:
   - when: start
-    look: server
-    say: {en: "A server will listen on port 8080, and a client will ask it for a page.", zh: "一个服务器将监听 8080 端口，一个客户端会向它请求页面。"}
-  - when: goroutine main blocks on IO wait
-    ask: {en: "A packet takes 5 ms each way. How long will the client wait for its first answer?", zh: "数据包单程需要 5 毫秒。客户端要等多久才能得到第一个回答？"}
-    look: server
-    say: {en: "The server waits for a connection: its goroutine is parked, and the machine would wake it. A wait for the network is no deadlock, since the world outside may always send something.", zh: "服务器在等待连接：它的协程停着，机器会唤醒它。等待网络不是死锁，因为外界随时可能发来东西。"}
-  - when: at 100ms
+    mark: {en: "start", zh: "开始"}
+    say:
+      en: "A client will ask a web server for three pages. A packet takes 5 ms from one to the other."
+      zh: "客户端将向 Web 服务器请求三个页面。数据包单程需要 5 毫秒。"
+  - when: at 101ms
     look: client
-    say: {en: "The client looks up the name and dials. First comes a packet with the flag SYN; the server answers SYN and ACK, and after one round trip of 10 ms the connection stands.", zh: "客户端查询名字并拨号。先是一个带 SYN 标志的包；服务器回答 SYN 和 ACK，经过 10 ms 的一个往返，连接就建立了。"}
+    mark: {en: "handshake", zh: "握手"}
+    say:
+      en: "The first packet has crossed. It holds no request, only the flag SYN: \"may I connect?\""
+      zh: "第一个数据包到了。它不含请求，只有 SYN 标志：“可以连接吗？”"
+    ask: {en: "How long does the first page take in all?", zh: "第一个页面总共要多久？"}
+    answers:
+      - {en: "10 ms"}
+      - {en: "20 ms", if: answered - 100ms <= 20ms}
+      - {en: "longer", zh: "更久", if: answered}
   - when: goroutine http conn starts
     look: goroutine http conn
-    say: {en: "The server starts a goroutine for the connection, as Go's net/http does. It reads the request's bytes as they arrive.", zh: "服务器为这条连接启动一个协程，和 Go 的 net/http 一样。它随着字节到达读取请求。"}
+    mark: {en: "connected", zh: "已连接"}
+    say:
+      en: "After SYN, SYN-ACK and ACK the connection stands, and the request travels right behind. The server starts a goroutine for it."
+      zh: "经过 SYN、SYN-ACK 和 ACK，连接建立，请求紧随其后。服务器为它启动一个协程。"
   - when: 'prints "200 Hello"'
-    look: output
-    say: {en: "The response is there: a status line, headers, and the greeting. The whole exchange took one more round trip.", zh: "响应到了：状态行、头部和问候。整个交换又用了一个往返。"}
-  - when: 'prints "connections: 1"'
-    look: output
-    say: {en: "Three requests, one connection: the client kept it, and so saved two handshakes. Now click the link and cut it before the second request.", zh: "三个请求，一条连接：客户端保留了它，省下两次握手。现在点击链路，在第二个请求之前切断它。"}
+    name: answered
+    mark: {en: "first answer", zh: "第一个回答"}
+    say:
+      - if: now == 120ms
+        en: "The first page is there after 20 ms: one round trip to connect, and one to ask."
+        zh: "第一个页面在 20 毫秒后到达：一个往返用于连接，一个用于请求。"
+      - en: "A page is there, ${now - 100ms} after the client dialled."
+        zh: "客户端拨号 ${now - 100ms} 后，一个页面到了。"
+  - when: 'prints "connections:"'
+    mark: {en: "all answered", zh: "全部回答"}
+    say:
+      - if: connections == 1 and answers == 3
+        en: "The other two took ${(now - answered) / 2} each. The client kept its connection, and so saved two handshakes."
+        zh: "另外两个各用了 ${(now - answered) / 2}。客户端保留了连接，省下两次握手。"
+      - en: "Greetings: ${answers}. Connections: ${connections}. Each new connection costs a round trip."
+        zh: "问候 ${answers} 次，连接 ${connections} 条。每条新连接都要多一个往返。"
