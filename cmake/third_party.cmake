@@ -155,11 +155,4 @@ if(TARGET third_party::sdl2 AND EXISTS "${bundle}/imgui/imgui.h")
     INCLUDE "${bundle}/text_edit"
     DEPS third_party::imgui
   )
-  third_party_library(command_palette
-    SOURCES
-      "${bundle}/command_palette/imcmd_command_palette.cpp"
-      "${bundle}/command_palette/imcmd_fuzzy_search.cpp"
-    INCLUDE "${bundle}/command_palette"
-    DEPS third_party::imgui
-  )
 endif()

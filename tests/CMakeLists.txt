@@ -113,9 +113,10 @@ endif()
 
 if(TARGET web_app)
   orrery_embed(released_links FILES released/links.txt)
+  file(GLOB web_tests CONFIGURE_DEPENDS web/*.cpp)
   orrery_executable(app_tests
-    SOURCES web/app_parts_test.cpp web/link_test.cpp web/released_links_test.cpp web/session_test.cpp
-    DEPS web/app released_links third_party::catch2
+    SOURCES ${web_tests}
+    DEPS web/shell released_links third_party::catch2
   )
 endif()
 

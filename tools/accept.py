@@ -75,9 +75,6 @@ PARTS = {
         "README.md",
         lambda: renew_by("tests/cli/readme_test.py", "--update"),
     ),
-    "previews": Part(
-        "Previews of all scenarios", "assets/previews.txt", lambda: renew_by("tools/previews.py")
-    ),
 }
 
 

@@ -5,4 +5,4 @@ if(NOT EXISTS "${ORRERY_DEPS}/fonts/fonttools")
   return()
 endif()
 
-orrery_folders(ui app backend)
+orrery_folders(ui run app looks stages panels shell backend)

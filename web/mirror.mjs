@@ -7,15 +7,17 @@
 const TAGS = {
   region: 'section', heading: 'h2', text: 'p', status: 'p', log: 'pre', code: 'pre', button: 'button', toggle: 'button',
   slider: 'input', textbox: 'input', textarea: 'textarea', choice: 'select', option: 'option', table: 'table', row: 'tr',
-  headercell: 'th', cell: 'td', list: 'ul', item: 'li',
+  headercell: 'th', cell: 'td', list: 'ul', item: 'li', dialog: 'div',
 };
 
 // What these say to a screen reader is their label; other elements have words.
-const LABELLED = ['region', 'list', 'table', 'log', 'code', 'slider', 'textbox', 'textarea', 'choice'];
+const LABELLED = ['region', 'dialog', 'list', 'table', 'log', 'code', 'slider', 'textbox', 'textarea', 'choice'];
 
 export class MirrorView {
-  // post(id, kind, value): hands an action to the program.
-  constructor(root, post) {
+  // post(id, kind, value): hands an action to the program. `canvas` has the keyboard when no control has it.
+  constructor(root, post, canvas) {
+    this.canvas = canvas;
+    this.opener = null;  // what had the keyboard before a menu took it
     this.root = root;
     this.post = post;
     this.elements = new Map();
@@ -26,6 +28,10 @@ export class MirrorView {
     });
     root.addEventListener('input', event => {
       if (event.target.type === 'range') post(idOf(event), 'set', event.target.value);
+      if (event.target.type === 'text') post(idOf(event), 'input', event.target.value);
+    });
+    root.addEventListener('keydown', event => {
+      if (event.target.type === 'text' && event.key === 'Enter') post(idOf(event), 'key', 'Enter');
     });
     root.addEventListener('change', event => {
       if (event.target.type !== 'range') post(idOf(event), 'set', event.target.value);
@@ -35,6 +41,7 @@ export class MirrorView {
   }
 
   apply(nodes) {
+    const focused = this.root.contains(document.activeElement) ? document.activeElement : null;
     const wanted = new Set(nodes.map(node => node.id));
     for (const [id, element] of this.elements) {
       if (wanted.has(id)) continue;
@@ -55,6 +62,36 @@ export class MirrorView {
       parents.push(element);
       before.push(null);
     }
+    if (focused) this.keepFocus(focused);
+  }
+
+  // The keyboard goes into a menu and comes back from it, and is never left with what has gone.
+  keepFocus(focused) {
+    const menu = this.elements.get('menu');
+    if (menu && !this.opener) {
+      this.opener = focused;
+      menu.querySelector('button').focus();
+    } else if (document.activeElement !== focused || focused.disabled) {
+      [focused, this.opener, this.canvas].find(each => each?.isConnected && !each.disabled).focus({preventScroll: true});
+    }
+    if (!menu) this.opener = null;
+  }
+
+  // Arrows move through a menu and through the gallery; Escape leaves. True if the key was taken.
+  takeKey({key, target, altKey, metaKey}) {
+    if (altKey || metaKey) return false;
+    if (key === 'Escape' && this.root.contains(target)) {
+      const close = this.elements.get('menu.close') ?? this.elements.get('door.close');
+      if (close) close.click();
+      else this.canvas.focus({preventScroll: true});
+      return true;
+    }
+    const list = this.elements.get('menu') ?? this.elements.get('gallery');
+    const move = {ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1}[key];
+    if (!list || !move || target.matches('input')) return false;
+    const buttons = [...list.querySelectorAll('button')];
+    buttons.at((buttons.indexOf(target) + move) % buttons.length).focus();
+    return true;
   }
 
   element(node) {
@@ -68,8 +105,7 @@ export class MirrorView {
     if (node.role === 'slider') element.type = 'range';
     if (node.role === 'textbox') element.type = 'text';
     if (node.role === 'headercell') element.scope = 'col';
-    if (node.role === 'status') element.setAttribute('role', 'status');
-    if (node.role === 'log') element.setAttribute('role', 'log');
+    if (['status', 'log', 'dialog'].includes(node.role)) element.setAttribute('role', node.role);
     this.elements.set(node.id, element);
     return element;
   }
@@ -78,6 +114,7 @@ export class MirrorView {
     const {role, label = '', value} = node;
     const on = Boolean(node.on);
     attribute(element, 'data-at', node.at ?? null);  // where it is on the canvas
+    attribute(element, 'tabindex', node.hidden ? '-1' : null);
     if (LABELLED.includes(role)) attribute(element, 'aria-label', label || null);
     else if (role !== 'row') words(element, label);
     if (role === 'row') {

@@ -12,6 +12,12 @@ const line = at('editor');
 const darkPreference = matchMedia('(prefers-color-scheme: dark)');
 const stillPreference = matchMedia('(prefers-reduced-motion: reduce)');
 const STORE = 'orrery.';
+const STORED_MOST = 8;  // runs that are too long for an address
+// In somebody else's page it takes neither keys nor the wheel before it is touched, and leaves nothing behind.
+const isEmbedded = new URLSearchParams(location.search).has('embed');
+const home = location.origin + location.pathname;
+
+const LINE_PER_EM = 1.21;  // of Inter; the program's sizes are heights of lines
 
 let program = null;
 let editing = null;  // the id of the field that one of the editors lies over
@@ -21,7 +27,7 @@ function call(name, types = [], values = [], result = null) {
 }
 
 const post = (id, kind, value) => call('orrery_post', ['string', 'string', 'string'], [id, kind, value]);
-const mirror = new MirrorView(at('mirror'), post);
+const mirror = new MirrorView(at('mirror'), post, canvas);
 const code = new CodeField(at('code'), (kind, value) => post(editing, kind, value));
 
 window.orrery = {
@@ -67,10 +73,41 @@ async function openFile(file) {
   call('orrery_open_file', ['string', 'number'], [file.name, program.stringToNewUTF8(text)]);
 }
 
+// Keeps a link under a new key, or under the one that the address has. Empty: there is no room.
+function store(link) {
+  const known = /^#stored=(\w+)$/.exec(location.hash)?.[1];
+  const scenarioText = text => new URLSearchParams(text).get('t');
+  const key = known && scenarioText(host.load(`stored=${known}`)) === scenarioText(link) ? known : Date.now().toString(36);
+  try {
+    const all = Object.keys(localStorage).filter(each => each.startsWith(`${STORE}stored=`)).sort();
+    if (key !== known) for (const old of all.slice(0, 1 - STORED_MOST)) localStorage.removeItem(old);
+    localStorage.setItem(`${STORE}stored=${key}`, link);
+    return key;
+  } catch {
+    return '';
+  }
+}
+
+// Where the clipboard is closed, as without HTTPS, the visitor copies it.
+async function copy(text) {
+  try {
+    await navigator.clipboard.writeText(text);
+  } catch {
+    prompt('Copy this:', text);
+  }
+}
+
+const scenarioOf = address => new URLSearchParams(address).get('s');
+let wasAsked = location.hash !== '';  // the address is one that the visitor gave, and not yet answered
 let film = null;
 
 const host = {
-  publish: json => mirror.apply(JSON.parse(json)),
+  publish: json => {
+    mirror.apply(JSON.parse(json));
+    const title = mirror.elements.get('title')?.textContent ?? 'Orrery';
+    document.title = title === 'Orrery' ? title : `${title} · Orrery`;
+  },
+  isEmbedded: () => isEmbedded,
   drawn: (frames, ms) => {
     window.orrery.framesDrawn = frames;
     window.orrery.frameMs.push(ms);
@@ -82,6 +119,7 @@ const host = {
   },
   // A browser may refuse storage; then nothing is remembered.
   save: (key, text) => {
+    if (isEmbedded) return;
     try {
       localStorage.setItem(STORE + key, text);
     } catch {}
@@ -94,13 +132,22 @@ const host = {
     }
   },
   address: () => location.hash,
+  // The gallery and each scenario are places that Back returns to; steps are not.
   setAddress: text => {
-    if (location.hash !== '#' + text) history.replaceState(null, '', '#' + text);
+    const before = location.hash.slice(1);
+    const isElsewhere = !wasAsked && (scenarioOf(before) !== scenarioOf(text) || !before !== !text);
+    wasAsked = false;
+    if (before === text || isEmbedded) return;
+    history[isElsewhere ? 'pushState' : 'replaceState'](null, '', text ? '#' + text : home + location.search);
   },
-  copyLink: text => {
-    const link = location.origin + location.pathname + location.search + '#' + text;
-    navigator.clipboard?.writeText(link).catch(() => {});
+  store,
+  copyLink: text => copy(`${home}#${text}`),
+  copyEmbedding: text => {
+    const frame = document.createElement('iframe');
+    Object.assign(frame, {src: `${home}?embed#${text}`, title: document.title, width: '100%', height: 540, loading: 'lazy', frameBorder: 0});
+    copy(frame.outerHTML);
   },
+  openWhole: text => open(`${home}#${text}`, '_blank', 'noopener'),
   theme: name => {
     document.documentElement.dataset.theme = name;
   },
@@ -110,12 +157,13 @@ const host = {
   },
   prefersDark: () => darkPreference.matches,
   reducesMotion: () => stillPreference.matches,
-  edit: (id, label, x, y, width, height, value, hasLines) => {
+  edit: (id, label, {x, y, width, height, zoom, letters}, value, hasLines) => {
     stopEditing();
     editing = id;
-    Object.assign((hasLines ? code.root : line).style, {left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px`});
+    Object.assign((hasLines ? code.root : line).style, {left: `${x * zoom}px`, top: `${y * zoom}px`, width: `${width}px`, height: `${height}px`, scale: zoom});
     if (hasLines) return code.open(label, value);
     line.setAttribute('aria-label', label);
+    line.style.fontSize = `${letters / LINE_PER_EM}px`;
     line.placeholder = label;
     line.value = value;
     line.hidden = false;
@@ -126,6 +174,8 @@ const host = {
     if (id === editing) code.advise(JSON.parse(advice));
   },
   stopEditing,
+  // Fields keep the canvas's letters while they are edited.
+  font: (name, bytes) => document.fonts.add(new FontFace(name, bytes)),
   keepFile: (name, text) => keep(name, new Blob([text], {type: 'application/octet-stream'})),
   openFile: () => {
     const input = document.createElement('input');
@@ -181,12 +231,31 @@ setInterval(() => call('orrery_wake'), 1000);
 
 // Tab belongs to the page, and so do the browser's own keys; SDL would keep them.
 window.addEventListener('keydown', event => {
+  if (!editing && (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k') {
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    post('palette', 'click', '');
+    return;
+  }
+  if (!editing && mirror.takeKey(event)) {
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  }
   if (document.activeElement !== canvas) return;
-  const ours = event.ctrlKey && event.key.toLowerCase() === 'k';
   const browsers = event.key === 'Tab' || event.altKey || event.metaKey || /^F\d+$/.test(event.key) ||
-    (event.ctrlKey && !ours && event.key !== 'Control');
+    (event.ctrlKey && event.key !== 'Control');
   if (browsers) event.stopImmediatePropagation();
 }, true);
+
+if (isEmbedded) {
+  // The page around it scrolls until it is clicked; SDL would keep wheel and finger.
+  canvas.classList.add('embedded');
+  for (const kind of ['wheel', 'touchstart', 'touchmove', 'touchend']) {
+    window.addEventListener(kind, event => {
+      if (!canvas.matches(':focus')) event.stopImmediatePropagation();
+    }, true);
+  }
+}
 
 document.addEventListener('dragover', event => event.preventDefault());
 document.addEventListener('drop', event => {
@@ -194,13 +263,17 @@ document.addEventListener('drop', event => {
   openFile(event.dataTransfer.files[0]);
 });
 canvas.addEventListener('contextmenu', event => event.preventDefault());
-canvas.addEventListener('pointerdown', () => canvas.focus({preventScroll: true}));
+canvas.addEventListener(isEmbedded ? 'mousedown' : 'pointerdown', () => canvas.focus({preventScroll: true}));
 canvas.addEventListener('webglcontextlost', event => {
   event.preventDefault();
   call('orrery_stop');
   fail('The graphics were reset', 'The browser took the graphics context away. The address holds seed and step: reload to go on from here.');
 });
-window.addEventListener('hashchange', () => call('orrery_open', ['string'], [location.hash]));
+window.addEventListener('hashchange', () => {
+  wasAsked = location.hash !== '';
+  stopEditing();
+  call('orrery_open', ['string'], [location.hash]);
+});
 darkPreference.addEventListener('change', () => call('orrery_system_dark', ['number'], [darkPreference.matches ? 1 : 0]));
 stillPreference.addEventListener('change', () => call('orrery_reduces_motion', ['number'], [stillPreference.matches ? 1 : 0]));
 at('failure-reload').addEventListener('click', () => location.reload());
@@ -239,14 +312,14 @@ async function main() {
     },
     onAbort: reason => fail('Orrery has stopped', `This is a bug: ${reason}. The address holds seed and step: reload to go on.`),
   });
-  canvas.focus({preventScroll: true});
+  if (!isEmbedded) canvas.focus({preventScroll: true});
 }
 
 // Works without a network from the second visit on; where that is not possible, nothing is lost. But this machine's own
 // addresses belong to other projects tomorrow: what an earlier visit left there goes.
 async function prepareOffline() {
   const workers = navigator.serviceWorker;
-  if (!workers) return;
+  if (!workers || isEmbedded) return;
   if (!/^(localhost|.+\.localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname)) {
     await workers.register('offline.js');
     return;

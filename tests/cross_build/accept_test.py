@@ -25,7 +25,7 @@ kubernetes: {}
 class AcceptTest(unittest.TestCase):
     def test_words_choose_parts(self):
         self.assertEqual(accept.chosen([]), list(accept.PARTS))
-        self.assertEqual(accept.chosen(["previews", "histories"]), ["histories", "previews"])
+        self.assertEqual(accept.chosen(["transcripts", "histories"]), ["histories", "transcripts"])
 
     def test_an_unknown_word_is_refused_with_the_known_ones(self):
         errors = io.StringIO()

@@ -5,9 +5,8 @@
 
 #include "generated/texts.h"
 #include "sim/scenario/gallery.h"
-#include "web/app/draft.h"
-#include "web/app/previews.h"
-#include "web/app/query.h"
+#include "web/run/draft.h"
+#include "web/run/query.h"
 #include "web/ui/ui.h"
 
 using namespace web;
@@ -39,15 +38,6 @@ TEST_CASE("A draft says what keeps it from running") {
   CHECK_FALSE(draft.has_changed());
 }
 
-TEST_CASE("Every scenario of the gallery has a preview") {
-  for (const sim::scenario::GalleryEntry& entry : sim::scenario::gallery()) {
-    INFO(entry.name);
-    const Preview preview = preview_of(entry.name);
-    CHECK((!preview.lanes.empty() || preview.machines > 1 || !preview.pods.empty()));
-  }
-  CHECK(preview_of("go/no-such").lanes.empty());
-}
-
 namespace {
 
 size_t holes(std::string_view line) {
@@ -76,7 +66,7 @@ TEST_CASE("A catalogue has each line once, and as many holes in its translation"
         english = line;
       }
     }
-    CHECK(known.size() > 100);
+    CHECK_FALSE(known.empty());
   }
 }
 

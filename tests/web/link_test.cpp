@@ -1,10 +1,10 @@
 // tests/web/link_test.cpp: links hold a place in a run, and a scenario that was edited.
 
-#include "web/app/link.h"
+#include "web/run/link.h"
 
 #include <catch_amalgamated.hpp>
 
-#include "web/app/packed.h"
+#include "web/run/packed.h"
 
 using namespace web;
 

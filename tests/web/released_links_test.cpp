@@ -3,7 +3,7 @@
 #include <catch_amalgamated.hpp>
 
 #include "generated/released_links.h"
-#include "web/app/link.h"
+#include "web/run/link.h"
 
 TEST_CASE("Links of earlier releases open, and say the same when they are written again") {
   std::string_view rest = generated::released_links()[0].bytes;

@@ -1,13 +1,13 @@
 // tests/web/session_test.cpp: what the page makes of a run, without a screen: curves, stops, files.
 
-#include "web/app/session.h"
+#include "web/run/session.h"
 
 #include <catch_amalgamated.hpp>
 #include <numeric>
 
 #include "sim/scenario/gallery.h"
-#include "web/app/files.h"
-#include "web/app/stops.h"
+#include "web/run/files.h"
+#include "web/run/stops.h"
 #include "web/ui/language.h"
 
 using namespace web;

@@ -1,4 +1,4 @@
-// web/app/kubernetes.h: what the panels of a cluster point out.
+// web/app/kubernetes.h: how the objects of a cluster are listed and named.
 //
 // Objects are named by their keys in the API server's store ("/registry/pods/default/web-1"), which
 // stay the same from one world to the next. Does not: read the world.
@@ -10,15 +10,12 @@
 
 namespace web {
 
-struct KubernetesView {
-  std::string object;    // the selected one's key; empty: none
-  int64_t revision = 0;  // the change whose reasons are shown; 0: the object's latest
+struct ObjectsView {
   std::string kind_prefix = "/registry/pods/";  // where keys of the listed kind begin
   std::string filter;
   bool is_editing = false;
-  std::string draft;          // of a manifest
-  bool is_applying = false;   // the draft; the editor closes when that has gone well
-  bool shows_object = false;  // its panel was asked for
+  std::string draft;         // of a manifest
+  bool is_applying = false;  // the draft; the editor closes when that has gone well
 };
 
 /// The parts of a key: "pods", "default", "web-1".

@@ -19,11 +19,18 @@ struct Tempo {
 };
 
 struct Settings {
-  std::optional<bool> dark;  // unset: as the system has it
-  Tempo programs{3, false};  // few steps, each worth a look
-  Tempo clusters{6, true};   // thousands of steps a second
-  std::string language;      // empty: as the system has it
-  std::string layout;        // which default layout the windows were last arranged from
+  std::optional<bool> dark;       // unset: as the system has it
+  std::optional<Tempo> programs;  // unset: as fits the run
+  std::optional<Tempo> clusters;
+  std::string language;  // empty: as the system has it
+  std::string layout;    // which default layout the windows were last arranged from
+  bool has_large_type = false;
+
+  // What the system says at each visit.
+  bool system_dark = true;
+  bool reduces_motion = false;  // nothing glides: what has changed is there at once
+
+  [[nodiscard]] bool is_dark() const { return dark.value_or(system_dark); }
 };
 
 struct Speed {

@@ -1,7 +1,7 @@
 if(EMSCRIPTEN)
   orrery_page(orrery
     SOURCES browser.cpp screen.cpp
-    DEPS web/app
+    DEPS web/shell
     FILES ../index.html ../page.css ../page.mjs ../mirror.mjs ../code.mjs ../unpack.mjs ../offline.js
   )
   orrery_executable(unpack SOURCES ../unpack.cpp DEPS third_party::lzma)
@@ -15,7 +15,7 @@ if(EMSCRIPTEN)
 else()
   orrery_executable(orrery-desktop
     SOURCES desktop.cpp image.cpp screen.cpp
-    DEPS web/app
+    DEPS web/shell
   )
   set(program orrery-desktop)
   set(notices "$<TARGET_FILE_DIR:orrery-desktop>")

@@ -26,10 +26,13 @@ EM_JS(char*, host_text, (const char* what, const char* key), {
 });
 EM_JS(int, host_number, (const char* what), { return Number(Module.host[UTF8ToString(what)]()); });
 EM_JS(void, host_drawn, (double frames, double ms), { Module.host.drawn(frames, ms); });
-EM_JS(void, host_edit, (const char* id, const char* label, double x, double y, double width,
-                       double height, const char* value, int has_lines), {
-  Module.host.edit(UTF8ToString(id), UTF8ToString(label), x, y, width, height,
+EM_JS(void, host_edit, (const char* id, const char* label, float x, float y, float width,
+                       float height, float zoom, float letters, const char* value, int has_lines), {
+  Module.host.edit(UTF8ToString(id), UTF8ToString(label), {x, y, width, height, zoom, letters},
                    UTF8ToString(value), has_lines !== 0);
+});
+EM_JS(void, host_font, (const char* name, const void* bytes, int size), {
+  Module.host.font(UTF8ToString(name), HEAPU8.slice(bytes, bytes + size));
 });
 // clang-format on
 
@@ -44,7 +47,9 @@ struct Page {
   Pacer pacer;
   ui::Mirror mirror;
   ui::TextHost text_host;
-  std::unique_ptr<App> app;
+  std::unique_ptr<shell::Shell> shell;
+  App* app = nullptr;       // the shell's
+  std::string run_address;  // as the run was left
   std::string saved_settings;
   double last_tick = 0;
   double published_at = 0;
@@ -53,6 +58,7 @@ struct Page {
   bool publish_due = false;
   bool sleeps = false;  // the browser does not call back until something happens
   bool shown_dark = false;
+  std::string shown_place;  // a scenario; empty: the gallery
   std::string shown_language = "en";
 };
 Page* g_page = nullptr;
@@ -95,11 +101,62 @@ void save(Page& page) {
     tell("save", "layout", ImGui::SaveIniSettingsToMemory());
     io.WantSaveIniSettings = false;
   }
-  const std::string settings = settings_text(page.app->settings());
+  const std::string settings = settings_text(page.app->settings);
   if (settings != page.saved_settings) {
     tell("save", "settings", settings);
     page.saved_settings = settings;
   }
+}
+
+constexpr std::string_view kStored = "stored=";
+constexpr const char* kTooLong =
+    "This is too long for a link. It is kept in this browser; to share it, save the run as a file.";
+
+/// What is too long for the address lies in the page's storage, and the address names it.
+void write_address(Page& page) {
+  std::string address = page.app->link();
+  if (!fits_an_address(address)) {
+    const std::string key = taken(host_text("store", address.c_str()));
+    if (!page.run_address.starts_with(kStored)) {
+      page.app->notices.say(key.empty() ? "This is too long for a link and for this browser's "
+                                          "storage. Save the run as a file."
+                                        : kTooLong,
+                            true);
+      page.pacer.note_progress();
+    }
+    address = std::string(kStored) + key;
+  }
+  if (!address.empty()) page.run_address = address;
+  tell("setAddress", address);
+}
+
+void follow_address(Page& page, std::string_view address) {
+  App& app = *page.app;
+  if (address.starts_with('#')) address.remove_prefix(1);
+  if (address.empty() || (app.desk.gallery_open && address == page.run_address)) {
+    app.desk.gallery_open = address.empty();
+    return;
+  }
+  if (!address.starts_with(kStored)) {
+    app.open(address);
+    return;
+  }
+  std::string problem;
+  const std::string stored = taken(host_text("load", std::string(address).c_str()));
+  const auto link = read_stored_link(stored, problem);
+  if (stored.empty() || !link) {
+    return app.notices.say("This address names a run that another browser keeps. Ask for its file.",
+                           true);
+  }
+  app.open(*link);
+}
+
+void share(Page& page, const char* how, const char* done) {
+  const std::string link = page.app->link();
+  const bool fits = fits_an_address(link);
+  if (fits) tell(how, link);
+  page.app->notices.say(fits ? done : kTooLong, !fits);
+  page.pacer.note_progress();
 }
 
 /// After a frame that no longer shows the menu from which it was asked for.
@@ -109,12 +166,18 @@ void grant(Page& page, HostWish wish) {
       return tell("openFile");
     case HostWish::kPicture:
       return tell("keepPicture");
+    case HostWish::kCopyLink:
+      return share(page, "copyLink", "Link copied. It leads to this very step.");
+    case HostWish::kCopyEmbedding:
+      return share(page, "copyEmbedding", "HTML copied. Paste it into your page.");
+    case HostWish::kWholePage:
+      return tell("openWhole", page.app->link());
     case HostWish::kFilm: {
       const int state = host_number("film");
-      page.app->say(state > 0    ? "Recording. The same command ends it."
-                    : state == 0 ? "The film is among your downloads."
-                                 : "This browser cannot record the page.",
-                    state < 0);
+      page.app->notices.say(state > 0    ? "Recording. The same command ends it."
+                            : state == 0 ? "The film is among your downloads."
+                                         : "This browser cannot record the page.",
+                            state < 0);
       page.pacer.note_progress();
       return;
     }
@@ -122,8 +185,8 @@ void grant(Page& page, HostWish wish) {
 }
 
 void draw(Page& page, double now) {
-  const auto wish = page.app->take_wish();
-  page.screen.compose(*page.app, page.mirror, page.text_host);
+  const auto wish = std::exchange(page.app->wish, std::nullopt);
+  page.screen.compose(*page.shell, page.mirror, page.text_host);
   const double composed = now_seconds();
   page.screen.paint();
   if (wish) grant(page, *wish);
@@ -131,10 +194,14 @@ void draw(Page& page, double now) {
   page.publish_due = true;
   page.address_due = now + kAddressSeconds;
   save(page);
-  if (const auto link = page.app->take_copied()) tell("copyLink", *link);
-  if (const auto file = page.app->take_file()) tell("keepFile", file->name, file->text);
-  if (page.app->dark() != page.shown_dark) {
-    page.shown_dark = page.app->dark();
+  // Back must work at once, also while the new run is still on its way.
+  const std::string place =
+      page.app->desk.gallery_open ? "" : page.app->session().origin().scenario;
+  if (std::exchange(page.shown_place, place) != place) write_address(page);
+  if (const auto file = std::exchange(page.app->file_to_save, std::nullopt))
+    tell("keepFile", file->name, file->text);
+  if (page.app->settings.is_dark() != page.shown_dark) {
+    page.shown_dark = page.app->settings.is_dark();
     tell("theme", page.shown_dark ? "dark" : "light");
   }
   if (page.shown_language != ui::language()) {
@@ -152,7 +219,7 @@ void wake() {
 
 /// Whether nothing changes until something from outside happens.
 bool is_at_rest(const Page& page) {
-  return !page.app->changes_by_itself() && page.pacer.idle() && page.pacer.rest_at() == 0 &&
+  return !page.shell->changes_by_itself() && page.pacer.idle() && page.pacer.rest_at() == 0 &&
          !page.publish_due && page.address_due == 0 && !page.mirror.has_posted();
 }
 
@@ -163,19 +230,19 @@ void tick() {
   page.last_tick = now;
   if (page.screen.poll() || follow_canvas(page)) page.pacer.note_input(now);
   if (page.mirror.has_posted()) page.pacer.note_progress();
-  if (page.app->tick(elapsed)) page.pacer.note_progress();
+  if (page.shell->tick(elapsed)) page.pacer.note_progress();
   if (page.pacer.take_frame(now)) draw(page, now);
   if (page.screen.has_input_left()) page.pacer.note_progress();
 
-  const bool busy = page.app->is_moving();
+  const bool busy = page.shell->is_busy();
   // While playing, ten times a second is often enough for a reader; at rest the last state counts.
   if (page.publish_due && (!busy || now - page.published_at > kPublishSeconds)) {
-    tell("publish", page.mirror.json());
+    tell("publish", page.mirror.json(page.screen.zoom()));
     page.publish_due = false;
     page.published_at = now;
   }
   if (page.address_due > 0 && now >= page.address_due && !busy) {
-    tell("setAddress", page.app->link());
+    write_address(page);
     page.address_due = 0;
   }
   if (!is_at_rest(page)) return;
@@ -193,20 +260,29 @@ void start() {
   if (!page.screen.open(static_cast<int>(width), static_cast<int>(height), 1, problem)) {
     return tell("failed", problem);
   }
+  for (const ui::Face face : {ui::Face::kBody, ui::Face::kMono}) {
+    const ImFontConfig& source = *ui::font(face)->Sources[0];
+    host_font(face == ui::Face::kBody ? "OrreryBody" : "OrreryMono", source.FontData,
+              source.FontDataSize);
+  }
   const std::string layout = taken(host_text("load", "layout"));
   page.saved_settings = taken(host_text("load", "settings"));
   if (!layout.empty()) ImGui::LoadIniSettingsFromMemory(layout.c_str(), layout.size());
-  page.app = std::make_unique<App>(App::Start{.link = taken(host_text("address", "")),
-                                              .settings = page.saved_settings,
-                                              .system_dark = host_number("prefersDark") != 0,
-                                              .reduces_motion = host_number("reducesMotion") != 0,
-                                              .system_language = taken(host_text("language", ""))});
-  page.shown_dark = !page.app->dark();
+  page.shell = std::make_unique<shell::Shell>(
+      shell::Shell::Start{.settings = page.saved_settings,
+                          .system_dark = host_number("prefersDark") != 0,
+                          .reduces_motion = host_number("reducesMotion") != 0,
+                          .system_language = taken(host_text("language", "")),
+                          .is_embedded = host_number("isEmbedded") != 0});
+  page.app = &page.shell->app();
+  follow_address(page, taken(host_text("address", "")));
+  page.shown_dark = !page.app->settings.is_dark();
   page.text_host.edit = [](std::string_view id, std::string_view label, const ui::Rect& rect,
                            std::string_view value, bool has_lines) {
-    host_edit(std::string(id).c_str(), std::string(label).c_str(), static_cast<double>(rect.Min.x),
-              static_cast<double>(rect.Min.y), static_cast<double>(rect.GetWidth()),
-              static_cast<double>(rect.GetHeight()), std::string(value).c_str(), has_lines ? 1 : 0);
+    const float zoom = g_page->screen.zoom();
+    host_edit(std::string(id).c_str(), std::string(label).c_str(), rect.Min.x, rect.Min.y,
+              rect.GetWidth(), rect.GetHeight(), zoom, ImGui::GetFontSize(),
+              std::string(value).c_str(), has_lines ? 1 : 0);
   };
   page.text_host.stop = [] { tell("stopEditing"); };
   page.text_host.advise = [](std::string_view id, const std::string& advice) {
@@ -238,7 +314,7 @@ EMSCRIPTEN_KEEPALIVE void orrery_wake() {
 
 /// The address was changed by hand, or by the browser's back button.
 EMSCRIPTEN_KEEPALIVE void orrery_open(const char* link) {
-  g_page->app->open(link);
+  web::backend::follow_address(*g_page, link);
   g_page->pacer.note_progress();
   wake();
 }
@@ -251,29 +327,29 @@ EMSCRIPTEN_KEEPALIVE void orrery_open_file(const char* name, char* text) {
 }
 
 EMSCRIPTEN_KEEPALIVE void orrery_system_dark(int dark) {
-  g_page->app->set_system_dark(dark != 0);
+  g_page->app->settings.system_dark = dark != 0;
   g_page->pacer.note_progress();
   wake();
 }
 
 EMSCRIPTEN_KEEPALIVE void orrery_reduces_motion(int reduces) {
-  g_page->app->set_reduces_motion(reduces != 0);
+  g_page->app->settings.reduces_motion = reduces != 0;
 }
 
 /// Compares the arena's pages before and after the next frame, which draws every panel.
 EMSCRIPTEN_KEEPALIVE void orrery_check_frame() {
-  g_page->app->check_next_frame();
+  g_page->shell->check_next_frame();
   g_page->pacer.note_progress();
   wake();
 }
 EMSCRIPTEN_KEEPALIVE const char* orrery_check_result() {
-  return g_page->app->check_result().data();
+  return g_page->shell->check_result();
 }
 
 /// Whether everything that happened so far has been drawn, published and put into the address. Who
 /// asks does not wait for the address's turn.
 EMSCRIPTEN_KEEPALIVE int orrery_idle() {
-  const bool busy = g_page->app->is_moving();
+  const bool busy = g_page->shell->is_busy();
   const bool shown = g_page->pacer.idle() && !g_page->publish_due;
   const bool done = shown && g_page->address_due == 0;
   if (shown && !done) g_page->address_due = web::backend::now_seconds();

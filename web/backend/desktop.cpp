@@ -9,10 +9,10 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "web/app/link.h"
 #include "web/backend/image.h"
 #include "web/backend/pacer.h"
 #include "web/backend/screen.h"
+#include "web/run/link.h"
 
 namespace web::backend {
 namespace {
@@ -87,6 +87,7 @@ bool apply(const std::string& name, const std::string& value, DesktopOptions& op
     return read.has_value();
   };
   if (name == "--seed") return number(link.seed);
+  if (name == "--step") link.has_step = true;
   if (name == "--step") return number(link.step);
   if (name == "--frames") return number(options.frames);
   if (name == "--size") return read_size(value, options);
@@ -106,6 +107,7 @@ bool apply(const std::string& name, const std::string& value, DesktopOptions& op
 std::optional<DesktopOptions> read_desktop_options(int count, char** words, std::string& problem) {
   DesktopOptions options;
   Link link;
+  link.has_step = false;
   for (int i = 1; i < count; ++i) {
     std::string name = words[i];
     if (!name.starts_with("--")) {
@@ -172,7 +174,8 @@ bool write_text(const std::string& file, const std::string& text, std::string& p
 void open_dropped(App& app, const std::string& path) {
   std::string text;
   std::FILE* const in = std::fopen(path.c_str(), "rb");
-  if (in == nullptr) return app.say(path + " cannot be read: " + std::strerror(errno), true);
+  if (in == nullptr)
+    return app.notices.say(path + " cannot be read: " + std::strerror(errno), true);
   char bytes[4096];
   for (size_t count = 0; (count = std::fread(bytes, 1, sizeof bytes, in)) > 0;) {
     text.append(bytes, count);
@@ -184,8 +187,9 @@ void open_dropped(App& app, const std::string& path) {
 void keep_file(App& app, const File& file) {
   std::string problem;
   const bool is_kept = write_text(file.name, file.text, problem);
-  app.say(is_kept ? "Saved as " + file.name + " in the folder where Orrery was started" : problem,
-          !is_kept);
+  app.notices.say(
+      is_kept ? "Saved as " + file.name + " in the folder where Orrery was started" : problem,
+      !is_kept);
 }
 
 /// After a frame that no longer shows the menu from which it was asked for.
@@ -194,13 +198,20 @@ void grant(App& app, const Screen& screen, HostWish wish) {
   std::string problem;
   switch (wish) {
     case HostWish::kOpenFile:
-      return app.say("Drop a run file or a scenario onto this window.");
+      return app.notices.say("Drop a run file or a scenario onto this window.");
     case HostWish::kPicture:
       write_text(kPicture, image_bytes(kPicture, screen.read()), problem);
-      return app.say(problem.empty() ? std::string("Saved as ") + kPicture : problem,
-                     !problem.empty());
+      return app.notices.say(problem.empty() ? std::string("Saved as ") + kPicture : problem,
+                             !problem.empty());
+    case HostWish::kCopyLink:
+      SDL_SetClipboardText(app.link().c_str());
+      return app.notices.say("Link copied. It leads to this very step.");
+    case HostWish::kCopyEmbedding:
+    case HostWish::kWholePage:
+      return app.notices.say("Only the page can be embedded.", true);
     case HostWish::kFilm:
-      return app.say("Only the page can record. Your system may have a recorder of its own.", true);
+      return app.notices.say(
+          "Only the page can record. Your system may have a recorder of its own.", true);
   }
 }
 
@@ -212,8 +223,8 @@ void follow_window(Screen& screen, float scale) {
 }
 
 /// Sleeps until an event comes or something is due.
-void rest(const App& app, const Pacer& pacer, double now) {
-  if (!pacer.idle() || app.is_moving()) return;
+void rest(const shell::Shell& shell, const Pacer& pacer, double now) {
+  if (!pacer.idle() || shell.is_busy()) return;
   int wait_ms = kLongestWaitMs;
   if (pacer.rest_at() > 0)
     wait_ms = std::min(wait_ms, static_cast<int>((pacer.rest_at() - now) * 1000) + 1);
@@ -227,14 +238,12 @@ int run(const DesktopOptions& options) {
     std::fprintf(stderr, "orrery-desktop: %s\n", problem.c_str());
     return 1;
   }
-  App app({.link = options.link,
-           .settings = {},
-           .system_dark = true,
-           .reduces_motion = false,
-           .system_language = options.language});
-  if (options.dark) app.set_dark(*options.dark);
-  if (!app.opened_as_asked()) {
-    std::fprintf(stderr, "orrery-desktop: %s\n", app.last_message().c_str());
+  // Who counts frames wants a picture of where things end up.
+  shell::Shell shell({.reduces_motion = options.frames > 0, .system_language = options.language});
+  App& app = shell.app();
+  app.settings.dark = options.dark;
+  if (!options.link.empty() && !app.open(options.link)) {
+    std::fprintf(stderr, "orrery-desktop: %s\n", app.notices.all().back().text.c_str());
     return 2;
   }
   ui::Mirror mirror;
@@ -248,24 +257,22 @@ int run(const DesktopOptions& options) {
     const double now = now_seconds();
     if (screen.poll()) pacer.note_input(now);
     if (const auto path = screen.take_dropped()) open_dropped(app, *path);
-    if (options.frames > 0 || app.tick(std::min(now - last, 0.1))) pacer.note_progress();
+    if (shell.tick(options.frames > 0 ? 0 : std::min(now - last, 0.1)) || options.frames > 0)
+      pacer.note_progress();
     last = now;
     // What was asked by a click comes before the next one.
-    const bool waits = options.frames > 0 && app.motion() == Motion::kAwaitsAnswer;
-    if (waits) {
-      app.tick(0);
-      continue;
-    }
+    while (options.frames > 0 && shell.is_busy() && app.player.motion() != Motion::kPlays)
+      shell.tick(0);
     if (drawn / kFramesForClick > clicked && clicked < options.clicks.size()) {
       mirror.post({options.clicks[clicked++], "click", ""});
     }
     if (pacer.take_frame(now)) {
       follow_window(screen, options.scale);
-      const auto wish = app.take_wish();
-      screen.compose(app, mirror, text_host);
+      const auto wish = std::exchange(app.wish, std::nullopt);
+      screen.compose(shell, mirror, text_host);
       screen.paint();
       if (wish) grant(app, screen, *wish);
-      if (const auto file = app.take_file()) keep_file(app, *file);
+      if (const auto file = std::exchange(app.file_to_save, std::nullopt)) keep_file(app, *file);
       if (screen.has_input_left()) pacer.note_progress();
       ++drawn;
       leave = options.frames > 0 && drawn >= options.frames;
@@ -275,9 +282,8 @@ int run(const DesktopOptions& options) {
         break;
       }
       screen.show();
-      if (const auto link = app.take_copied()) SDL_SetClipboardText(link->c_str());
     } else {
-      rest(app, pacer, now);
+      rest(shell, pacer, now);
     }
     leave = leave || screen.wants_to_quit();
   }

@@ -2,7 +2,7 @@
 
 #include <zlib.h>
 
-#include "web/app/packed.h"
+#include "web/run/packed.h"
 
 namespace web::backend {
 namespace {

@@ -107,26 +107,30 @@ bool Screen::resize(float width, float height, float density) {
   return true;
 }
 
-void Screen::compose(App& app, ui::Mirror& mirror, const ui::TextHost& host) {
+void Screen::compose(shell::Shell& shell, ui::Mirror& mirror, const ui::TextHost& host) {
   ImGuiIO& io = ImGui::GetIO();
   ImGui_ImplOpenGL3_NewFrame();
   ImGui_ImplSDL2_NewFrame();
-  io.DisplaySize = ImVec2(width_, height_);
-  io.DisplayFramebufferScale = ImVec2(density_, density_);
-#if !defined(__EMSCRIPTEN__)
-  if (density_ != 1) {
-    // The window's own units are pixels; the pointer's place follows the other units.
-    int x = 0;
-    int y = 0;
-    SDL_GetMouseState(&x, &y);
-    io.AddMousePosEvent(static_cast<float>(x) / density_, static_cast<float>(y) / density_);
-  }
+  zoom_ = shell.zoom(width_);
+  io.DisplaySize = ImVec2(width_, height_) / zoom_;
+  io.DisplayFramebufferScale = ImVec2(density_, density_) * zoom_;
+#if defined(__EMSCRIPTEN__)
+  const float unit = zoom_;
+#else
+  const float unit = zoom_ * density_;  // the window's own units are pixels
 #endif
+  ImGuiContext& context = *ImGui::GetCurrentContext();
+  for (ImGuiInputEvent& event : context.InputEventsQueue) {
+    if (event.Type != ImGuiInputEventType_MousePos || event.EventId < first_new_event_) continue;
+    event.MousePos.PosX /= unit;
+    event.MousePos.PosY /= unit;
+  }
+  first_new_event_ = context.InputEventsNextEventId;
   // A tab that was hidden for an hour has not held a key for an hour.
   constexpr float kLongestFrame = 0.5F;
   if (io.DeltaTime > kLongestFrame) io.DeltaTime = kLongestFrame;
   ImGui::NewFrame();
-  app.draw(mirror, host);
+  shell.draw(mirror, host);
   ImGui::Render();
 }
 

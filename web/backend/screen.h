@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "web/app/app.h"
+#include "web/shell/shell.h"
 #include "web/ui/mirror.h"
 
 namespace web::backend {
@@ -44,7 +44,9 @@ class Screen {
   /// The size in CSS pixels, and how many pixels of the screen make one. True if that is a change.
   bool resize(float width, float height, float density);
   /// Makes a frame, which paint() then hands to the graphics card.
-  void compose(App& app, ui::Mirror& mirror, const ui::TextHost& host);
+  void compose(shell::Shell& shell, ui::Mirror& mirror, const ui::TextHost& host);
+  /// How many CSS pixels one of ImGui's units was in that frame.
+  [[nodiscard]] float zoom() const { return zoom_; }
   void paint();
   /// Whether ImGui still holds back input for later frames, as it does with quick presses of a key.
   [[nodiscard]] bool has_input_left() const;
@@ -59,6 +61,8 @@ class Screen {
   float width_ = 0;
   float height_ = 0;
   float density_ = 1;
+  float zoom_ = 1;
+  ImU32 first_new_event_ = 0;
   bool quit_ = false;
   std::optional<std::string> dropped_;
 };

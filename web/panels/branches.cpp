@@ -35,7 +35,7 @@ void branch_row(App& app, const engine::Timeline::BranchInfo& branch) {
     ui::draw_text(row.at + ImVec2(34, 25), where, ui::kSmall, colors.muted, width - 40);
     clicked = clicked || row.is_clicked;
   }
-  if (clicked && !active) app.later([to = branch.id](App& a) { a.switch_branch(to); });
+  if (clicked && !active) app.later([to = branch.id](App& a) { a.player.switch_branch(to); });
 }
 
 /// Tells history anew with input `index` replaced, or without it.
@@ -46,13 +46,13 @@ void replace_input(App& app, size_t index, std::optional<engine::Input> by) {
                                : "Without: " + first_line(inputs[index].text);
   inputs.erase(inputs.begin() + static_cast<std::ptrdiff_t>(index));
   if (by) inputs.push_back(std::move(*by));
-  app.change_inputs(std::move(inputs), cause);
+  app.player.change_inputs(std::move(inputs), cause);
 }
 
 void change_time(App& app, size_t index, const std::string& words) {
   const auto at = sim::scenario::parse_duration(words);
   if (!at || at.value() < 0) {
-    return app.say("A time is a number with its unit, such as 1.5s.", true);
+    return app.notices.say("A time is a number with its unit, such as 1.5s.", true);
   }
   engine::Input input = app.session().timeline().all_inputs()[index];
   input.at = engine::Instant{at.value()};
@@ -66,7 +66,7 @@ void change_words(App& app, size_t index, const std::string& words) {
   input.text.replace(0, first_line(input.text).size(), words);
   std::string expected;
   if (!sim::scenario::understands_input(input.text, expected)) {
-    return app.say("\"" + words + "\" is not understood; expected " + expected, true);
+    return app.notices.say("\"" + words + "\" is not understood; expected " + expected, true);
   }
   replace_input(app, index, std::move(input));
 }

@@ -74,7 +74,7 @@ void show(App& app, const char* id, const std::string& title, const char* toolti
   if (!clicked) return;
   const auto at = static_cast<size_t>(std::max(0.0, *clicked / chart.every));
   const auto& bins = measures.bins();
-  app.later([step = bins[std::min(at, bins.size() - 1)].step](App& a) { a.seek(step); });
+  app.later([step = bins[std::min(at, bins.size() - 1)].step](App& a) { a.player.seek(step); });
 }
 
 struct Latency {

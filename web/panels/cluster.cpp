@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "web/looks/pod_look.h"
 #include "web/panels/cluster_map.h"
 #include "web/panels/panels.h"
-#include "web/panels/pod_look.h"
 
 namespace web::panels::cluster_panel {
 namespace {
@@ -45,7 +45,7 @@ class Painter {
  public:
   Painter(App& app, bool hovered)
       : session_(app.session()),
-        selected_(app.kubernetes().object),
+        selected_(app.selection.object),
         mouse_(hovered ? ImGui::GetIO().MousePos : ImVec2(-1e6F, -1e6F)) {}
 
   void pod(const PodView& pod, ImVec2 at, float step) {
@@ -217,14 +217,14 @@ void tell(App& app, const Painter& painter, bool clicked) {
   ui::tooltip(pod != nullptr ? pod_words(*pod) : node_words(*node));
   if (!clicked) return;
   const std::string& key = pod != nullptr ? pod->key : node->key;
-  app.later([key](App& a) { a.select_object(key); });
+  app.later([key](App& a) { a.select({.object = key}); });
 }
 
 void mirror_object(App& app, const std::string& id, const std::string& key,
                    const std::string& words) {
-  const bool is_selected = !key.empty() && key == app.kubernetes().object;
+  const bool is_selected = !key.empty() && key == app.selection.object;
   if (!ui::mirrored_item(id, words, is_selected) || key.empty()) return;
-  app.later([key](App& a) { a.select_object(key); });
+  app.later([key](App& a) { a.select({.object = key}); });
 }
 
 void mirror_cluster(App& app, const ClusterView& view) {

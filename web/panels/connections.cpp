@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "web/panels/packet_look.h"
+#include "web/looks/packet_look.h"
 #include "web/panels/panels.h"
 #include "web/ui/table.h"
 
@@ -98,7 +98,7 @@ Figures figures_of(const sim::net::NetView& view, const Flow& flow, bool replace
 
 void name_cell(App& app, ui::Table& table, size_t place, const std::string& name,
                const Figures& figures) {
-  const bool chosen = app.network_view().flow == place;
+  const bool chosen = app.selection.flow == place;
   const std::string id = "flow." + std::to_string(place);
   table.cell("");
   bool is_clicked = ui::mirrored_button(id, name, chosen);
@@ -115,7 +115,7 @@ void name_cell(App& app, ui::Table& table, size_t place, const std::string& name
                   room);
     is_clicked = is_clicked || cell.is_clicked;
   }
-  if (is_clicked) app.later([place](App& a) { a.network_view().choose(place); });
+  if (is_clicked) app.later([place](App& a) { a.select({.flow = place}); });
 }
 
 void flow_table(App& app, const std::vector<size_t>& shown) {
@@ -127,7 +127,7 @@ void flow_table(App& app, const std::vector<size_t>& shown) {
     const Flow& flow = flows[place];
     const Figures figures = figures_of(view, flow, is_replaced(flows, place, session.position()));
     table.row("connection." + std::to_string(place),
-              place == app.network_view().flow ? ui::Emphasis::kLook : ui::Emphasis::kNone, kRow);
+              place == app.selection.flow ? ui::Emphasis::kLook : ui::Emphasis::kNone, kRow);
     name_cell(app, table, place,
               place_name(view, flow.client) + kArrow + place_name(view, flow.server), figures);
     table.text_cell(figures.state, figures.is_open ? colors.running : colors.faint);
@@ -158,7 +158,7 @@ std::string short_words(const Flow& flow, const FlowPacket& packet,
 }
 
 void choose_packet(App& app, size_t place) {
-  app.later([place](App& a) { a.network_view().packet = place; });
+  app.later([place](App& a) { a.selection.packet = place; });
 }
 
 void mirror_packets(App& app, const Flow& flow, size_t count, size_t chosen) {
@@ -248,7 +248,7 @@ void chosen_flow(App& app, const Flow& flow) {
   if (count == 0) return;
   size_t chosen = count - 1;
   for (size_t i = 0; i < count; ++i) {
-    if (flow.packets[i].place == app.network_view().packet) chosen = i;
+    if (flow.packets[i].place == app.selection.packet) chosen = i;
   }
   mirror_packets(app, flow, count, chosen);
   if (!ui::visible()) return packet_bytes(app, flow, flow.packets[chosen]);
@@ -278,7 +278,7 @@ void web::panels::connections(App& app) {
     return ui::empty_panel("connections.none", "Nobody has opened a connection yet.");
   }
   if (shown.size() > kFlowsMax) shown.erase(shown.begin(), shown.end() - kFlowsMax);
-  NetworkView& chosen = app.network_view();
+  const Selection& chosen = app.selection;
   const bool is_shown = std::find(shown.begin(), shown.end(), chosen.flow) != shown.end();
   const size_t flow = is_shown ? chosen.flow : shown.back();
   if (ui::visible()) {

@@ -88,10 +88,10 @@ void complete(State& state, const std::string& word) {
 void run(App& app, const std::string& node, const std::string& line) {
   const std::string_view program = std::string_view(line).substr(0, line.find(' '));
   std::string expected;
-  if (sim::programs::find_command(program) != nullptr) return app.ask(node, line);
+  if (sim::programs::find_command(program) != nullptr) return app.console.ask(node, line);
   Answer answer{.node = node, .command = line, .is_complete = true};
   if (sim::scenario::understands_input(line, expected)) {
-    app.intervene(line);
+    app.player.intervene(line);
   } else {
     answer.has_failed = true;
     answer.text = std::string(program) +
@@ -103,11 +103,11 @@ void run(App& app, const std::string& node, const std::string& line) {
       answer.text += input;
     }
   }
-  app.keep_answer(std::move(answer));
+  app.console.keep_answer(std::move(answer));
 }
 
 void browse(const App& app, State& state, int by) {
-  const auto& answers = app.answers();
+  const auto& answers = app.console.answers();
   const auto back = static_cast<size_t>(std::max(static_cast<int>(state.back) + by, 0));
   if (back > answers.size()) return;
   state.back = back;
@@ -117,7 +117,7 @@ void browse(const App& app, State& state, int by) {
 
 void draw_answers(const App& app) {
   std::string whole;
-  for (const Answer& answer : app.answers()) {
+  for (const Answer& answer : app.console.answers()) {
     whole += answer.node + "$ " + answer.command + "\n" + answer.text;
     if (!whole.ends_with('\n')) whole += '\n';
   }
@@ -126,10 +126,10 @@ void draw_answers(const App& app) {
   if (!ui::visible()) return;
   ImGui::BeginChild("console.lines", {0, ImGui::GetContentRegionAvail().y - 74},
                     ImGuiChildFlags_None, ImGuiWindowFlags_HorizontalScrollbar);
-  if (app.answers().empty()) {
+  if (app.console.answers().empty()) {
     ui::note("console.none", "Type a command for this machine, such as: kubectl get pods -o wide");
   }
-  for (const Answer& answer : app.answers()) {
+  for (const Answer& answer : app.console.answers()) {
     ui::paragraph(answer.node + "$ " + answer.command, ui::kSmallMono, colors.accent);
     const ui::Letters letters(ui::kSmallMono, answer.has_failed ? colors.failed : colors.text);
     if (!answer.text.empty()) ui::printed(answer.text);

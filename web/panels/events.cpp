@@ -8,8 +8,8 @@
 #include <cmath>
 #include <utility>
 
-#include "web/app/query.h"
 #include "web/panels/panels.h"
+#include "web/run/query.h"
 
 namespace web::panels::events_panel {
 namespace {
@@ -46,7 +46,7 @@ void mirror_rows(App& app, uint64_t last) {
         ui::mirrored_item("event." + std::to_string(line.number),
                           ui::tr_report("step " + std::to_string(line.step) + ": " + line.text),
                           line.step == session.position()),
-        [step = line.step](App& a) { a.seek(step); });
+        [step = line.step](App& a) { a.player.seek(step); });
   }
 }
 
@@ -61,7 +61,7 @@ void find(App& app, const std::string& words, bool forward) {
         return query.matches(engine::event_text(placed.event, s.names()));
       });
     };
-    app.find(is_meant, "Nothing like that follows in this run.");
+    app.player.find(is_meant, "Nothing like that follows in this run.");
     return;
   }
   constexpr uint64_t kLookedAt = 300'000;
@@ -73,9 +73,9 @@ void find(App& app, const std::string& words, bool forward) {
     return true;
   });
   if (found == UINT64_MAX) {
-    app.say("Nothing like that has happened before.");
+    app.notices.say("Nothing like that has happened before.");
   } else {
-    app.seek(found);
+    app.player.seek(found);
   }
 }
 
@@ -134,7 +134,7 @@ void draw_row(App& app, const engine::EventLine& line, ImVec2 at, float width, b
     }
     ui::hint(ui::tr_report(hint));
   }
-  if (row.is_clicked) app.later([step = line.step](App& a) { a.seek(step); });
+  if (row.is_clicked) app.later([step = line.step](App& a) { a.player.seek(step); });
   ImGui::PopID();
 }
 

@@ -23,7 +23,9 @@ void name_cell(App& app, ui::Table& table, const engine::GoroutineView& goroutin
   const float room = ImGui::GetContentRegionAvail().x;
   const ui::Spot cell =
       ui::spot("pick." + std::to_string(goroutine.id), {room, table.row_height()});
-  if (cell.is_clicked) app.later([task = goroutine.id](App& a) { a.select_task(task); });
+  if (cell.is_clicked)
+    app.later(
+        [task = goroutine.id](App& a) { a.select({.task = a.selection.task == task ? 0 : task}); });
   ui::hint("goroutine " + std::to_string(goroutine.id) + ", started at " + goroutine.created +
            "\nClick to point it out in the timeline");
   const float middle = cell.at.y + table.row_height() * 0.5F;
@@ -31,7 +33,7 @@ void name_cell(App& app, ui::Table& table, const engine::GoroutineView& goroutin
   const float top = std::floor(middle - ImGui::GetTextLineHeight() * 0.5F);
   const float end =
       ui::draw_text({cell.at.x + 22, top}, goroutine.name, ui::kStrong,
-                    goroutine.id == app.selected_task() ? colors.accent : colors.text, room - 24);
+                    goroutine.id == app.selection.task ? colors.accent : colors.text, room - 24);
   ui::draw_aside(names.owner_of_task(goroutine.id), {end, top + 1}, cell.at.x + room);
 }
 
@@ -46,7 +48,7 @@ void action_cell(App& app, ui::Table& table, const engine::GoroutineView& gorout
                            .tooltip = "Move " + goroutine.name + " to the front of the run queue",
                            .width = 84,
                            .height = 26}),
-               [id](App& a) { a.intervene("run-next " + id); });
+               [id](App& a) { a.player.intervene("run-next " + id); });
 }
 
 void process_line(App& app, const engine::ProcessView& process) {
@@ -77,7 +79,7 @@ void process_line(App& app, const engine::ProcessView& process) {
                                 .quiet = true,
                                 .width = 66,
                                 .height = 28}),
-      [id](App& a) { a.intervene("kill " + id); });
+      [id](App& a) { a.player.intervene("kill " + id); });
 }
 
 }  // namespace

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "engine/task/wait.h"
-#include "web/panels/words.h"
+#include "web/run/words.h"
 
 namespace web::panels {
 namespace {

@@ -10,7 +10,7 @@
 #include <cmath>
 #include <string>
 
-#include "web/app/session.h"
+#include "web/run/session.h"
 #include "web/ui/ui.h"
 
 namespace web::panels {

@@ -76,7 +76,7 @@ void legend() {
 }
 
 void handle_mouse(App& app, const LaneFrame& frame, bool hovered) {
-  LanesView& lanes = app.lanes();
+  LanesView& lanes = app.desk.lanes;
   const ImGuiIO& io = ImGui::GetIO();
   const Session& session = app.session();
   if (hovered && io.MouseWheel != 0 && !io.KeyShift) {
@@ -96,7 +96,7 @@ void handle_mouse(App& app, const LaneFrame& frame, bool hovered) {
       hovered) {
     const double at = std::max(0.0, frame.position(io.MousePos.x));
     lanes.follow = true;
-    app.later([step = static_cast<uint64_t>(std::lround(at))](App& a) { a.seek(step); });
+    app.later([step = static_cast<uint64_t>(std::lround(at))](App& a) { a.player.seek(step); });
   }
   if (!hovered || ImGui::IsMouseDragging(ImGuiMouseButton_Left, 4)) return;
   const auto row =
@@ -149,7 +149,7 @@ void draw_names(App& app, const LaneFrame& frame, float left, float width) {
                                     ui::kPlain, color, room);
     ui::draw_aside(session.names().owner_of_task(all[i].task), {end, frame.middle(y) - 7},
                    left + room);
-    if (all[i].task == app.selected_task()) {
+    if (all[i].task == app.selection.task) {
       canvas().AddRectFilled({left - 8, y + 1}, {frame.area.Max.x, y + frame.row_height - 1},
                              ui::faded(colors.accent, 0.08F), 4);
     }
@@ -164,7 +164,7 @@ void web::panels::lanes(App& app) {
   const Session& session = app.session();
   mirror_lanes(session);
   if (!ui::visible()) return;
-  LanesView& lanes = app.lanes();
+  LanesView& lanes = app.desk.lanes;
   legend();
   const bool fitted = lanes.pixels_per_step == 0 && lanes.follow;
   const float right = ImGui::GetContentRegionMax().x - 64;
@@ -177,7 +177,7 @@ void web::panels::lanes(App& app) {
                                         .quiet = true,
                                         .width = 64,
                                         .height = 26}),
-               [](App& a) { a.lanes() = {}; });
+               [](App& a) { a.desk.lanes = {}; });
 
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const ImVec2 room = ImGui::GetContentRegionAvail();
@@ -215,7 +215,7 @@ void web::panels::lanes(App& app) {
     if (y < frame.area.Min.y - frame.row_height || y > frame.area.Max.y) continue;
     draw_lane(frame, all[i], session, y);
   }
-  draw_arrows(frame, session.history(), app.selected_task());
+  draw_arrows(frame, session.history(), app.selection.task);
   canvas().PopClipRect();
   draw_cursor(frame);
   handle_mouse(app, frame, hovered);

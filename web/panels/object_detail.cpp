@@ -18,11 +18,11 @@ struct Reading {
 
 const Reading& read(App& app) {
   static Reading reading;
-  const std::string& key = app.kubernetes().object;
+  const std::string& key = app.selection.object;
   const uint64_t hash = app.session().hash();
   if (reading.hash == hash && reading.key == key) return reading;
   const engine::World& world = app.session().world();
-  reading = {hash, key, app.object_reader().yaml(world, key),
+  reading = {hash, key, app.object_reader.yaml(world, key),
              sim::k8s::view::replicas_of(world, key)};
   return reading;
 }
@@ -44,7 +44,7 @@ class Buttons {
   void kubectl(const char* id, const char* label, const std::string& arguments) {
     const std::string hint = "kubectl " + arguments;
     if (!add(id, label, hint.c_str())) return;
-    app_.later([arguments](App& a) { a.ask_kubectl(arguments); });
+    app_.later([arguments](App& a) { a.console.ask_kubectl(arguments); });
   }
 
  private:
@@ -56,9 +56,9 @@ void draw_buttons(App& app, const Reading& reading, const ObjectName& name) {
   Buttons buttons(app);
   if (buttons.add("object.edit", "Edit", "Change its manifest, and apply that")) {
     app.later([key = reading.key](App& a) {
-      a.kubernetes().draft = a.object_reader().manifest(a.session().world(), key);
-      a.kubernetes().is_editing = true;
-      a.kubernetes().is_applying = false;
+      a.desk.objects.draft = a.object_reader.manifest(a.session().world(), key);
+      a.desk.objects.is_editing = true;
+      a.desk.objects.is_applying = false;
     });
   }
   const std::string what = name.argument() + name.space_flag();
@@ -90,8 +90,8 @@ void draw_buttons(App& app, const Reading& reading, const ObjectName& name) {
 }
 
 void draw_answer(App& app) {
-  if (app.answers().empty()) return;
-  const Answer& answer = app.answers().back();
+  if (app.console.answers().empty()) return;
+  const Answer& answer = app.console.answers().back();
   const std::string words = !answer.text.empty() ? answer.text
                             : answer.is_complete ? "(no output)"
                                                  : "\xE2\x80\xA6";
@@ -138,25 +138,25 @@ void draw_editor(App& app) {
   Buttons buttons(app);
   if (buttons.add("object.apply", "Apply", "kubectl apply -f -", true)) {
     app.later([](App& a) {
-      a.kubernetes().is_applying = true;
-      a.ask_kubectl("apply -f -", a.kubernetes().draft);
+      a.desk.objects.is_applying = true;
+      a.console.ask_kubectl("apply -f -", a.desk.objects.draft);
     });
   }
   if (buttons.add("object.cancel", "Cancel", "Forget what was changed")) {
-    app.later([](App& a) { a.kubernetes().is_editing = a.kubernetes().is_applying = false; });
+    app.later([](App& a) { a.desk.objects.is_editing = a.desk.objects.is_applying = false; });
   }
-  if (app.kubernetes().is_applying && !app.answers().empty()) {
+  if (app.desk.objects.is_applying && !app.console.answers().empty()) {
     // What was refused can be mended.
     draw_answer(app);
-    const Answer& answer = app.answers().back();
+    const Answer& answer = app.console.answers().back();
     if (answer.is_complete && !answer.has_failed) {
-      app.later([](App& a) { a.kubernetes().is_editing = a.kubernetes().is_applying = false; });
+      app.later([](App& a) { a.desk.objects.is_editing = a.desk.objects.is_applying = false; });
     }
   }
   const ImVec2 room = ui::visible() ? ImGui::GetContentRegionAvail() : ImVec2(300, 200);
-  std::string draft = app.kubernetes().draft;
+  std::string draft = app.desk.objects.draft;
   if (ui::code_area("object.draft", "Manifest", draft, {room.x, std::max(room.y, 80.0F)}, {})) {
-    app.kubernetes().draft = draft;
+    app.desk.objects.draft = draft;
   }
 }
 
@@ -174,7 +174,7 @@ void web::panels::object_detail(App& app) {
   const ui::Region region("object", "Selected object");
   if (ui::visible()) ImGui::Dummy({1, 2});
   ui::title("object.name", name.name.empty() ? reading.key : name.text());
-  if (app.kubernetes().is_editing) return draw_editor(app);
+  if (app.desk.objects.is_editing) return draw_editor(app);
   if (reading.yaml.empty()) {
     ui::note("object.gone", "There is no such object now. Go back in time, or select another one.");
     draw_answer(app);

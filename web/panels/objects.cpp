@@ -33,11 +33,11 @@ struct Listing {
 };
 
 void follow(App& app, Listing& listing) {
-  const KubernetesView& view = app.kubernetes();
+  const ObjectsView& view = app.desk.objects;
   const uint64_t hash = app.session().hash();
   if (listing.hash != hash) listing.count = 0;
   listing.hash = hash;
-  const uint64_t version = app.cluster_version();
+  const uint64_t version = app.session().cluster_version();
   if (listing.version == version && listing.prefix == view.kind_prefix &&
       listing.filter == view.filter) {
     return;
@@ -60,7 +60,7 @@ void read_rows(App& app, Listing& listing, size_t first, size_t count) {
   listing.first = first;
   listing.count = count;
   const std::span<const std::string> keys(listing.keys.data() + first, count);
-  listing.table = app.object_reader().table(app.session().world(), listing.prefix, keys);
+  listing.table = app.object_reader.table(app.session().world(), listing.prefix, keys);
 }
 
 void kind_choice(App& app, float width) {
@@ -69,20 +69,20 @@ void kind_choice(App& app, float width) {
   std::vector<const std::string*> prefixes;
   size_t selected = SIZE_MAX;
   for (const auto& [prefix, kind] : kinds) {
-    if (prefix == app.kubernetes().kind_prefix) selected = titles.size();
+    if (prefix == app.desk.objects.kind_prefix) selected = titles.size();
     titles.push_back(kind.kind + "  " + grouped(kind.count));
     prefixes.push_back(&prefix);
   }
   if (selected == SIZE_MAX) {
     // The last one has gone, or the first is still to come.
-    const std::string& prefix = app.kubernetes().kind_prefix;
+    const std::string& prefix = app.desk.objects.kind_prefix;
     constexpr std::string_view kRoot = "/registry/";
     selected = titles.size();
     titles.push_back(prefix.substr(kRoot.size(), prefix.size() - kRoot.size() - 1) + "  0");
     prefixes.push_back(&prefix);
   }
   if (!ui::choice("objects.kind", "Kind of objects", titles, selected, width)) return;
-  app.later([prefix = *prefixes[selected]](App& a) { a.kubernetes().kind_prefix = prefix; });
+  app.later([prefix = *prefixes[selected]](App& a) { a.desk.objects.kind_prefix = prefix; });
 }
 
 /// The name, with its namespace where that is not the usual one.
@@ -110,14 +110,14 @@ std::vector<size_t> columns_shown(const ObjectTable& table, float width) {
 void draw_row(App& app, const Listing& listing, const std::vector<size_t>& shown, size_t row) {
   const std::string& key = listing.keys[listing.first + row];
   const std::vector<std::string>& cells = listing.table.rows[row];
-  const bool selected = key == app.kubernetes().object;
+  const bool selected = key == app.selection.object;
   ImGui::TableNextRow(ImGuiTableRowFlags_None, kRow);
   ImGui::TableNextColumn();
   ImGui::PushID(key.c_str());
   const float y = ImGui::GetCursorPosY();
   app.later_if(
       ImGui::Selectable("##row", selected, ImGuiSelectableFlags_SpanAllColumns, {0, kRow - 6}),
-      [key](App& a) { a.select_object(key); });
+      [key](App& a) { a.select({.object = key}); });
   ImGui::PopID();
   ImGui::SameLine(0, 0);
   ImGui::SetCursorPosY(y);
@@ -184,8 +184,8 @@ void mirror_table(App& app, const Listing& listing) {
     {
       const ui::Region cell(id + ".name", "", ui::Role::kCell);
       app.later_if(ui::mirrored_button(id, parse_key(key, listing.prefix).text(),
-                                       key == app.kubernetes().object),
-                   [key](App& a) { a.select_object(key); });
+                                       key == app.selection.object),
+                   [key](App& a) { a.select({.object = key}); });
     }
     if (row < listing.first || row >= listing.first + listing.table.rows.size()) continue;
     const std::vector<std::string>& cells = listing.table.rows[row - listing.first];
@@ -209,17 +209,17 @@ void web::panels::objects(App& app) {
   const float width = is_visible ? ImGui::GetContentRegionAvail().x : 300;
   kind_choice(app, std::floor(width * 0.56F));
   if (is_visible) ImGui::SameLine(0, 8);
-  std::string filter = app.kubernetes().filter;
+  std::string filter = app.desk.objects.filter;
   if (ui::search_field("objects.filter", "Filter by name", filter,
                        width - std::floor(width * 0.56F) - 8)) {
-    app.later([filter](App& a) { a.kubernetes().filter = filter; });
+    app.later([filter](App& a) { a.desk.objects.filter = filter; });
   }
   follow(app, listing);
-  const bool has_object = !app.kubernetes().object.empty();
+  const bool has_object = !app.selection.object.empty();
   if (is_visible) {
     const float room = ImGui::GetContentRegionAvail().y;
     if (listing.keys.empty()) {
-      const std::string& wanted = app.kubernetes().filter;
+      const std::string& wanted = app.desk.objects.filter;
       ui::note("objects.empty", wanted.empty() ? "There are none of this kind now."
                                                : "No name contains \"" + wanted + "\".");
     } else {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "sim/text/ascii.h"
-#include "web/panels/packet_look.h"
+#include "web/looks/packet_look.h"
 #include "web/panels/panels.h"
 
 namespace web::panels::packet_bytes_panel {

@@ -4,28 +4,28 @@ namespace web::panels {
 namespace {
 
 constexpr Panel kPanels[] = {
-    {"story", "Story", story},
-    {"setup", "Run", setup},
-    {"branches", "Branches", branches},
-    {"stops", "Stops", stops},
-    {"cluster", "Cluster", cluster, true, true},
-    {"topology", "Network", topology, true, false, false, true},
-    {"lanes", "Timeline", lanes},
-    {"charts", "Charts", charts},
-    {"compare", "Compare", compare, false, false, true},
-    {"editor", "Scenario", scenario},
-    {"why", "Why", why, true, true},
-    {"scheduling", "Scheduling", scheduling, true, true},
-    {"objects", "Objects", objects, true, true},
-    {"connections", "Connections", connections, true, false, false, true},
-    {"waterfall", "Requests", waterfall, true, false, false, true},
-    {"goroutines", "Goroutines", goroutines, false, false, false, true},
-    {"source", "Source", source, false, false, false, true},
-    {"channels", "Channels", channels, false, false, false, true},
-    {"locks", "Locks & variables", locks, false, false, false, true},
-    {"output", "Output", output},
-    {"events", "Events", events},
-    {"console", "Console", console, true},
+    {"story", "Story", nullptr, Region::kStory},
+    {"setup", "Change", setup, Region::kRun},
+    {"branches", "Branches", branches, Region::kRun},
+    {"stops", "Stops", stops, Region::kRun},
+    {"cluster", "Cluster", cluster, Region::kPictures, Needs::kCluster},
+    {"topology", "Network", topology, Region::kPictures, Needs::kNetwork, true},
+    {"lanes", "Timeline", lanes, Region::kPictures},
+    {"charts", "Charts", charts, Region::kPictures},
+    {"compare", "Compare", compare, Region::kPictures, Needs::kBranches},
+    {"editor", "Scenario", scenario, Region::kPictures},
+    {"why", "Why", why, Region::kReasons, Needs::kCluster},
+    {"scheduling", "Scheduling", scheduling, Region::kDetails, Needs::kCluster},
+    {"objects", "Objects", objects, Region::kObjects, Needs::kCluster},
+    {"connections", "Connections", connections, Region::kDetails, Needs::kNetwork, true},
+    {"waterfall", "Requests", waterfall, Region::kDetails, Needs::kNetwork, true},
+    {"goroutines", "Goroutines", goroutines, Region::kDetails, Needs::kNothing, true},
+    {"source", "Source", source, Region::kDetails, Needs::kNothing, true},
+    {"channels", "Channels", channels, Region::kChannels, Needs::kNothing, true},
+    {"locks", "Locks & variables", locks, Region::kLocks, Needs::kNothing, true},
+    {"output", "Output", output, Region::kTerminal},
+    {"events", "Events", events, Region::kEvents},
+    {"console", "Console", console, Region::kTerminal, Needs::kNetwork},
 };
 
 }  // namespace
@@ -34,10 +34,25 @@ std::span<const Panel> all() {
   return kPanels;
 }
 
+const Panel* named(std::string_view id) {
+  for (const Panel& panel : kPanels) {
+    if (id == panel.id) return &panel;
+  }
+  return nullptr;
+}
+
 bool is_shown(const Panel& panel, const Session& session) {
-  return (!panel.needs_network || session.has_network()) &&
-         (!panel.needs_cluster || session.has_cluster()) &&
-         (!panel.needs_branches || session.timeline().branches().size() > 1);
+  switch (panel.needs) {
+    case Needs::kNothing:
+      break;
+    case Needs::kNetwork:
+      return session.has_network();
+    case Needs::kCluster:
+      return session.has_cluster();
+    case Needs::kBranches:
+      return session.timeline().branches().size() > 1;
+  }
+  return true;
 }
 
 }  // namespace web::panels

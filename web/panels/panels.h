@@ -8,26 +8,43 @@
 #include <span>
 
 #include "web/app/app.h"
-#include "web/panels/words.h"
+#include "web/run/words.h"
 
 namespace web::panels {
+
+/// Where a panel lies among the others under More. Narrow windows have several in one place.
+enum class Region : char {
+  kStory = 's',
+  kRun = 'r',
+  kPictures = 'p',
+  kReasons = 'w',
+  kDetails = 'd',
+  kObjects = 'b',
+  kChannels = 'c',
+  kLocks = 'l',
+  kTerminal = 't',
+  kEvents = 'e',
+};
+
+/// What a run must have for a panel to be offered.
+enum class Needs : uint8_t { kNothing, kNetwork, kCluster, kBranches };
 
 struct Panel {
   const char* id;
   const char* title;
-  void (*draw)(App& app);
-  bool needs_network = false;   // shown only where there are several machines
-  bool needs_cluster = false;   // ... of a Kubernetes cluster
-  bool needs_branches = false;  // ... more than one history
-  bool tells_all = false;       // reads each goroutine or packet there is
+  void (*draw)(App& app);  // null: the shell draws the story or the stage there
+  Region region;
+  Needs needs = Needs::kNothing;
+  bool tells_all = false;  // reads each goroutine or packet there is
 };
 
 /// Those that can be docked, in reading order.
 std::span<const Panel> all();
+/// Null if there is none.
+const Panel* named(std::string_view id);
 /// Whether the run has what the panel tells of.
 bool is_shown(const Panel& panel, const Session& session);
 
-void story(App& app);
 void setup(App& app);
 void scenario(App& app);
 void lanes(App& app);
@@ -59,23 +76,5 @@ void object_detail(App& app);
 /// Headers and payload of a packet of `flow`, as far as they are known at the session's position,
 /// each range of bytes beside what it means.
 void packet_bytes(App& app, const Flow& flow, const FlowPacket& packet);
-/// What can be done to a machine or a link, beside it on the map: the menu that App::network_view()
-/// says is open, if one is. A click beside it or Escape closes it.
-void topology_menu(App& app);
-
-/// Of the windows of the bars above and below.
-inline constexpr ImGuiWindowFlags kBarFlags =
-    ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoScrollWithMouse;
-/// Not docked: the bar above, the transport with its scrubber below, and the command palette.
-void top_bar(App& app);
-/// A part of that bar, or of the panel setup where the bar is too narrow for it.
-void seed_field(App& app, float width);
-void transport(App& app);
-void scrubber(App& app);
-void palette(App& app);
-/// The first screen: what there is to watch. Lies over the panels while App::home_open.
-void home(App& app);
-/// Explains the page, while App::tour_step says so.
-void tour(App& app);
 
 }  // namespace web::panels

@@ -35,13 +35,13 @@ void draw_buttons(App& app, const Draft& draft) {
                                             .tooltip = "Back to the text of this run",
                                             .enabled = draft.has_changed(),
                                             .height = 27}),
-               [](App& a) { a.draft().write(a.draft().running()); });
+               [](App& a) { a.draft.write(a.draft.running()); });
   if (draft.original().empty() || !draft.is_own()) return;
   if (ui::visible()) ImGui::SameLine(0, 6);
   app.later_if(
       ui::button("scenario.original",
                  {.label = "Original", .tooltip = "The text that comes with Orrery", .height = 27}),
-      [](App& a) { a.draft().write(a.draft().original()); });
+      [](App& a) { a.draft.write(a.draft.original()); });
 }
 
 std::string words_of(const sim::scenario::Problem& problem) {
@@ -72,7 +72,7 @@ void draw_problems(const Draft& draft) {
 
 void web::panels::scenario(App& app) {
   using namespace scenario_panel;
-  Draft& draft = app.draft();
+  Draft& draft = app.draft;
   draw_buttons(app, draft);
   std::vector<ui::CodeMark> marks;
   for (const sim::scenario::Problem& problem : draft.problems()) {

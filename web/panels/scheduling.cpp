@@ -51,7 +51,7 @@ struct Reading {
 
 std::string selected_pod(App& app) {
   constexpr std::string_view kPods = "/registry/pods/";
-  const std::string& key = app.kubernetes().object;
+  const std::string& key = app.selection.object;
   return key.starts_with(kPods) ? key.substr(kPods.size()) : std::string();
 }
 
@@ -144,7 +144,7 @@ void node_cell(App& app, const NodeExplanation& node, bool is_chosen) {
   const float width = ImGui::GetContentRegionAvail().x;
   const ui::Spot cell = ui::spot(node.node, {width, kRow - 8});
   app.later_if(cell.is_clicked,
-               [key = "/registry/nodes/" + node.node](App& a) { a.select_object(key); });
+               [key = "/registry/nodes/" + node.node](App& a) { a.select({.object = key}); });
   const bool passed = node.code == Code::kSuccess;
   const ImVec2 sign = cell.at + ImVec2(6, 8);
   if (is_chosen) ui::draw_icon(ui::Icon::kCheck, sign, 12, colors.accent);

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "web/app/layout.h"
 #include "web/panels/panels.h"
 
 namespace web::panels {
@@ -99,6 +98,17 @@ void knob_row(App& app, const Knob& knob) {
   if (!knob.about.empty()) explain(knob.about);
 }
 
+void seed_field(App& app, float width) {
+  std::string words = std::to_string(app.session().spec().seed);
+  if (ui::text_field("seed", "Seed", words, width)) {
+    app.later([words](App& a) {
+      const auto seed = whole_number(words);
+      if (!seed) return a.notices.say("A seed is a whole number, such as 7.", true);
+      a.rerun([&](Link& link) { link.seed = *seed; });
+    });
+  }
+}
+
 /// By engine::Policy.
 constexpr const char* kPolicyNotes[] = {
     "Ready goroutines run in the order they became ready.",
@@ -126,10 +136,9 @@ void policy_row(App& app) {
 }  // namespace
 
 void setup(App& app) {
-  // Else it is in the bar above.
-  if (ImGui::GetMainViewport()->Size.x < kPhone) seed_field(app, begin_row("Seed"));
-  policy_row(app);
   for (const Knob& knob : app.session().scenario().knobs) knob_row(app, knob);
+  policy_row(app);
+  seed_field(app, begin_row("Seed"));
 }
 
 }  // namespace web::panels

@@ -53,13 +53,13 @@ struct State {
 /// Takes the goroutine of interest, if its program's text is here.
 void follow(const App& app, State& state) {
   const Session& session = app.session();
-  if (std::exchange(state.run, app.runs_opened()) != app.runs_opened()) state.at = {};
+  if (std::exchange(state.run, app.session().serial()) != app.session().serial()) state.at = {};
   const bool has_moved = std::exchange(state.moves, session.moves()) != session.moves() ||
-                         std::exchange(state.selected, app.selected_task()) != app.selected_task();
+                         std::exchange(state.selected, app.selection.task) != app.selection.task;
   if (!has_moved && !state.at.file.empty()) return;
   state.must_scroll = true;
   const uint32_t ran = session.history().ran_in(session.position());
-  const uint32_t wanted = app.selected_task() != 0 ? app.selected_task() : ran;
+  const uint32_t wanted = app.selection.task != 0 ? app.selection.task : ran;
   const engine::GoroutineView* first = nullptr;
   for (const engine::GoroutineView& goroutine : session.view().goroutines) {
     if (text_of(place_of(goroutine).file).empty()) continue;
@@ -81,14 +81,17 @@ void draw_names(App& app, const std::vector<const engine::GoroutineView*>& there
     const ImU32 color = ui::look_color(ui::look_of(goroutine));
     const float width = ui::text_size(goroutine.name).x + 20;
     const ui::Rect rect(at, at + ImVec2(width, ui::kCodeLine - 1));
-    const bool is_selected = goroutine.id == app.selected_task();
+    const bool is_selected = goroutine.id == app.selection.task;
     canvas().AddRectFilled(rect.Min, rect.Max, ui::faded(color, is_selected ? 0.4F : 0.18F), 5);
     ui::draw_state(ui::look_of(goroutine), {at.x + 9, at.y + 8}, 8);
     canvas().AddText({at.x + 16, at.y + 1}, colors.text, goroutine.name.c_str());
     if (ImGui::IsWindowHovered() && ImGui::IsMouseHoveringRect(rect.Min, rect.Max)) {
       ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
       ui::tooltip(goroutine.name + ": " + state_text(goroutine, app.session().spec().policy));
-      if (ui::is_tapped()) app.later([task = goroutine.id](App& a) { a.select_task(task); });
+      if (ui::is_tapped())
+        app.later([task = goroutine.id](App& a) {
+          a.select({.task = a.selection.task == task ? 0 : task});
+        });
     }
     at.x += width + 5;
   }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "web/app/commands.h"
 #include "web/panels/panels.h"
 
 namespace web::panels {
@@ -48,7 +47,7 @@ void new_stop(App& app) {
                                                  .enabled = !words.empty(),
                                                  .width = kAdd});
   if (!is_entered && !is_added) return;
-  app.later([text = std::exchange(words, {})](App& a) { a.add_stop(text); });
+  app.later([text = std::exchange(words, {})](App& a) { a.player.add_stop(text); });
 }
 
 }  // namespace
@@ -58,27 +57,28 @@ void stops(App& app) {
            "Playing stops when an event, a printed line or an object of the cluster says all of "
            "these words. -word: must not be there.");
   new_stop(app);
-  for (size_t i = 0; i < app.stops().size(); ++i) {
-    const Stop& stop = app.stops()[i];
+  for (size_t i = 0; i < app.player.stops().size(); ++i) {
+    const Stop& stop = app.player.stops()[i];
     const RowActions actions =
         row("stop." + std::to_string(i), stop.words,
             stop.is_on ? "Stops here. Click to pass by" : "Passed by. Click to stop here", true,
             stop.is_on);
-    if (actions.is_clicked) app.later([i](App& a) { a.switch_stop(i); });
-    if (actions.is_removed) app.later([i](App& a) { a.remove_stop(i); });
+    if (actions.is_clicked) app.later([i](App& a) { a.player.switch_stop(i); });
+    if (actions.is_removed) app.later([i](App& a) { a.player.remove_stop(i); });
   }
   if (ui::visible()) ImGui::Dummy({0, 4});
   ui::heading("bookmarks.title", "Marked steps");
   app.later_if(ui::button("bookmark", {.label = "Mark this step", .shortcut = "B", .height = 27}),
-               command("bookmark").run);
-  for (const Bookmark& bookmark : app.bookmarks()) {
+               [](App& a) { a.player.switch_bookmark(); });
+  for (const Bookmark& bookmark : app.player.bookmarks()) {
     const std::string words =
         "Step " + grouped(bookmark.step) + (bookmark.words.empty() ? "" : ": " + bookmark.words);
     const RowActions actions =
         row("bookmark." + std::to_string(bookmark.step), words, words + "\nClick to go there",
             false, bookmark.step == app.session().position());
-    if (actions.is_clicked) app.later([to = bookmark.step](App& a) { a.seek(to); });
-    if (actions.is_removed) app.later([at = bookmark.step](App& a) { a.remove_bookmark(at); });
+    if (actions.is_clicked) app.later([to = bookmark.step](App& a) { a.player.seek(to); });
+    if (actions.is_removed)
+      app.later([at = bookmark.step](App& a) { a.player.remove_bookmark(at); });
   }
 }
 

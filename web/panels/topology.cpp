@@ -8,7 +8,8 @@
 #include <cmath>
 #include <map>
 
-#include "web/panels/packet_look.h"
+#include "web/looks/menus.h"
+#include "web/looks/packet_look.h"
 #include "web/panels/panels.h"
 #include "web/panels/topology_map.h"
 
@@ -66,13 +67,13 @@ void place_train(const NetworkMap& map, std::pair<uint32_t, uint32_t> ends, Trai
 std::vector<Shown> packets_shown(App& app, const NetworkMap& map) {
   const Capture& capture = app.session().capture();
   const uint64_t now = app.session().position();
-  const double shown_ns = app.shown_ns();
+  const double shown_ns = app.player.shown_ns();
   std::map<std::pair<uint32_t, uint32_t>, Train> trains;
   for (const size_t place : capture.on_their_way(now > 0 ? now - 1 : 0, now)) {
     const CapturedPacket& entry = capture.packets()[place];
     const sim::net::PacketView& packet = *entry.packet;
     // While time glides on to this step, what has just landed is still on its way.
-    const bool still_flies = app.is_gliding() && entry.end_step == now && !packet.lost &&
+    const bool still_flies = app.player.arrival() < 1 && entry.end_step == now && !packet.lost &&
                              static_cast<double>(packet.due.ns) > shown_ns;
     if (!entry.in_flight_at(now) && !still_flies) continue;
     if (packet.to == 0 || packet.to > map.centers.size()) continue;
@@ -144,7 +145,7 @@ void show_packet(App& app, size_t place) {
   const auto& flows = app.session().conversations().flows();
   for (size_t i = 0; i < flows.size(); ++i) {
     for (const FlowPacket& packet : flows[i].packets) {
-      if (packet.place == place) app.network_view().show(i, place);
+      if (packet.place == place) app.select({.flow = i, .packet = place}, "connections");
     }
   }
 }
@@ -159,12 +160,15 @@ void mirror_map(App& app, const NetworkMap& map) {
   const ui::Region list("topology.list", "Machines and links", ui::Role::kList);
   for (const sim::net::MachineView& machine : view.machines) {
     if (ui::mirrored_item("node." + machine.name, node_words(app.session(), machine))) {
-      app.network_view().open(NetworkView::Menu::kNode, machine.id, 0, map.center(machine.id));
+      app.desk.open_menu(machine_menu(app.session(), machine.id),
+                         {map.center(machine.id) - map.node_size * 0.5F,
+                          map.center(machine.id) + map.node_size * 0.5F});
     }
   }
   for (const MapLink& link : map.links) {
     if (ui::mirrored_item(link_id(view, link), link_label(view, link))) {
-      app.network_view().open(NetworkView::Menu::kLink, link.from, link.to, middle_of(map, link));
+      app.desk.open_menu(link_menu(app.session(), link.from, link.to),
+                         {middle_of(map, link), middle_of(map, link)});
     }
   }
 }
@@ -261,18 +265,19 @@ void handle_pointer(App& app, const NetworkMap& map, const Under& under, bool cl
     if (clicked) app.later([place = under.packet](App& a) { show_packet(a, place); });
     return;
   }
-  const bool has_menu = app.network_view().menu != NetworkView::Menu::kNone;
+  const bool has_menu = app.desk.menu.has_value();
   if (under.machine != 0) {
     if (!has_menu) ui::tooltip(node_words(session, *view.machine(under.machine)));
     if (clicked) {
-      app.network_view().open(NetworkView::Menu::kNode, under.machine, 0,
-                              map.center(under.machine) + ImVec2(0, map.node_size.y * 0.5F));
+      app.desk.open_menu(machine_menu(app.session(), under.machine),
+                         {map.center(under.machine) - map.node_size * 0.5F,
+                          map.center(under.machine) + map.node_size * 0.5F});
     }
     return;
   }
   const MapLink& link = map.links[under.link];
   if (!has_menu) ui::tooltip(link_label(view, link) + "\nClick to cut or mend it");
-  if (clicked) app.network_view().open(NetworkView::Menu::kLink, link.from, link.to, mouse);
+  if (clicked) app.desk.open_menu(link_menu(app.session(), link.from, link.to), {mouse, mouse});
 }
 
 void draw_map(App& app, const NetworkMap& map, const Under& under,
@@ -326,5 +331,4 @@ void web::panels::topology(App& app) {
     draw_map(app, map, under, packets, drops);
     handle_pointer(app, map, under, clicked && !is_drag);
   }
-  topology_menu(app);
 }

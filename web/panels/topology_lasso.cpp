@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "web/app/app.h"
+#include "web/looks/menus.h"
 #include "web/panels/topology_map.h"
 
 namespace web::panels {
@@ -50,11 +51,11 @@ bool follow_lasso(App& app, const NetworkMap& map) {
     return true;
   }
   if (loop.empty()) return false;
-  NetworkView& shown = app.network_view();
-  shown.group = caught(loop, map);
+  const std::vector<uint32_t> group = caught(loop, map);
+  const ImVec2 end = loop.back();
   loop.clear();
-  if (shown.group.empty() || shown.group.size() == map.centers.size()) return true;
-  shown.open(NetworkView::Menu::kGroup, shown.group.front(), 0, ImGui::GetIO().MousePos);
+  if (group.empty() || group.size() == map.centers.size()) return true;
+  app.desk.open_menu(group_menu(app.session(), group), {end, end});
   return true;
 }
 

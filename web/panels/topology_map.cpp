@@ -4,7 +4,7 @@
 #include <cmath>
 #include <set>
 
-#include "web/panels/packet_look.h"
+#include "web/looks/packet_look.h"
 
 namespace web::panels {
 namespace topology_map_panel {

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "web/panels/packet_look.h"
+#include "web/looks/packet_look.h"
 #include "web/panels/panels.h"
 
 namespace web::panels::waterfall_panel {
@@ -97,7 +97,7 @@ std::string bar_words(const Session& session, const Bar& bar) {
 }
 
 void show(App& app, const Bar& bar) {
-  app.later([bar](App& a) { a.network_view().show(bar.flow, bar.packet); });
+  app.later([bar](App& a) { a.select({.flow = bar.flow, .packet = bar.packet}, "connections"); });
 }
 
 void mirror_bars(App& app, const std::vector<Bar>& bars) {

@@ -33,7 +33,7 @@ struct Reading {
 
 const Reading& read(App& app) {
   static Reading reading;
-  const KubernetesView& view = app.kubernetes();
+  const Selection& view = app.selection;
   const uint64_t hash = app.session().hash();
   if (reading.hash == hash && reading.key == view.object && reading.revision == view.revision) {
     return reading;
@@ -138,9 +138,8 @@ void change_choice(App& app, const Reading& reading, float width) {
                   width)) {
     return;
   }
-  app.later([revision = reading.changes[selected].revision](App& a) {
-    a.kubernetes().revision = revision;
-  });
+  app.later(
+      [revision = reading.changes[selected].revision](App& a) { a.selection.revision = revision; });
 }
 
 void draw_how(const ChangeView& before) {
@@ -199,8 +198,8 @@ void draw_change(App& app, const ChangeView& change, size_t place) {
   }
   if (clicked) {
     app.later([key = change.key, revision = change.revision](App& a) {
-      a.select_object(key);
-      a.kubernetes().revision = revision;
+      a.select({.object = key});
+      a.selection.revision = revision;
     });
   }
   if (!change.has_writer) return;
@@ -213,7 +212,7 @@ void draw_change(App& app, const ChangeView& change, size_t place) {
                                        .quiet = true,
                                        .width = 86,
                                        .height = 24}),
-               [step = change.step](App& a) { a.seek(step); });
+               [step = change.step](App& a) { a.player.seek(step); });
   if (!ui::visible()) return;
   // An item has to follow wherever the cursor was set.
   ImGui::SetCursorPos({after.x, after.y - ImGui::GetStyle().ItemSpacing.y});
@@ -226,7 +225,7 @@ void draw_change(App& app, const ChangeView& change, size_t place) {
 void web::panels::why(App& app) {
   using namespace why_panel;
   const Reading& reading = read(app);
-  if (app.kubernetes().object.empty()) {
+  if (app.selection.object.empty()) {
     ui::note("why.none",
              "What has changed in the cluster, the latest first. Select a change, a pod, a node or "
              "any object to see what led to it.");

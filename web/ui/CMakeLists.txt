@@ -1,5 +1,5 @@
 # What is said in other languages, and the letters that it takes.
-file(GLOB texts CONFIGURE_DEPENDS "${orrery_SOURCE_DIR}/assets/texts/*.txt")
+file(GLOB texts CONFIGURE_DEPENDS "${orrery_SOURCE_DIR}/assets/texts/*/*.txt")
 file(GLOB stories CONFIGURE_DEPENDS "${orrery_SOURCE_DIR}/assets/scenarios/*/*/scenario.yaml")
 orrery_embed(texts BASE "${orrery_SOURCE_DIR}/assets/texts" FILES ${texts})
 set(letters "${CMAKE_CURRENT_BINARY_DIR}/letters")

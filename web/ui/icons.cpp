@@ -1,6 +1,6 @@
 #include "web/ui/icons.h"
 
-#include "web/ui/theme.h"
+#include "web/ui/ui.h"
 
 namespace web::ui {
 namespace {
@@ -49,6 +49,40 @@ constexpr Stroke kIcons[] = {
     {Icon::kFit, S::kLine, {-0.6F, 0, 0.6F, 0}},
     {Icon::kFit, S::kTriangle, {-0.65F, 0, -0.25F, -0.35F, -0.25F, 0.35F}},
     {Icon::kFit, S::kTriangle, {0.65F, 0, 0.25F, -0.35F, 0.25F, 0.35F}},
+    {Icon::kQuestion, S::kLine, {-0.5F, -0.5F, -0.3F, -0.85F}},
+    {Icon::kQuestion, S::kLine, {-0.3F, -0.85F, 0.3F, -0.85F}},
+    {Icon::kQuestion, S::kLine, {0.3F, -0.85F, 0.5F, -0.45F}},
+    {Icon::kQuestion, S::kLine, {0.5F, -0.45F, 0, 0}},
+    {Icon::kQuestion, S::kLine, {0, 0, 0, 0.3F}},
+    {Icon::kQuestion, S::kDisc, {0.04F, 0.8F, 0.15F}},
+    {Icon::kList, S::kDisc, {-0.75F, -0.55F, 0.15F}},
+    {Icon::kList, S::kLine, {-0.35F, -0.6F, 0.85F, -0.6F}},
+    {Icon::kList, S::kDisc, {-0.75F, 0.05F, 0.15F}},
+    {Icon::kList, S::kLine, {-0.35F, 0, 0.85F, 0}},
+    {Icon::kList, S::kDisc, {-0.75F, 0.65F, 0.15F}},
+    {Icon::kList, S::kLine, {-0.35F, 0.6F, 0.85F, 0.6F}},
+    {Icon::kLines, S::kLine, {-0.85F, -0.6F, 0.85F, -0.6F}},
+    {Icon::kLines, S::kLine, {-0.85F, 0, 0.2F, 0}},
+    {Icon::kLines, S::kLine, {-0.85F, 0.6F, 0.6F, 0.6F}},
+    {Icon::kPrompt, S::kLine, {-0.85F, -0.55F, -0.2F, 0}},
+    {Icon::kPrompt, S::kLine, {-0.2F, 0, -0.85F, 0.55F}},
+    {Icon::kPrompt, S::kLine, {0.05F, 0.65F, 0.9F, 0.65F}},
+    {Icon::kBolt, S::kTriangle, {0.3F, -1, 0.1F, 0.2F, -0.7F, 0.2F}},
+    {Icon::kBolt, S::kTriangle, {-0.3F, 1, -0.1F, -0.2F, 0.7F, -0.2F}},
+    {Icon::kDots, S::kDisc, {-0.7F, 0, 0.18F}},
+    {Icon::kDots, S::kDisc, {0, 0, 0.18F}},
+    {Icon::kDots, S::kDisc, {0.7F, 0, 0.18F}},
+    {Icon::kCode, S::kLine, {-0.35F, -0.6F, -0.95F, 0}},
+    {Icon::kCode, S::kLine, {-0.95F, 0, -0.35F, 0.6F}},
+    {Icon::kCode, S::kLine, {0.35F, -0.6F, 0.95F, 0}},
+    {Icon::kCode, S::kLine, {0.95F, 0, 0.35F, 0.6F}},
+    {Icon::kArrows, S::kLine, {-0.85F, -0.3F, 0.85F, -0.3F}},
+    {Icon::kArrows, S::kLine, {0.85F, -0.3F, 0.35F, -0.75F}},
+    {Icon::kArrows, S::kLine, {0.85F, 0.3F, -0.85F, 0.3F}},
+    {Icon::kArrows, S::kLine, {-0.85F, 0.3F, -0.35F, 0.75F}},
+    {Icon::kClock, S::kRing, {0, 0, 0.9F}},
+    {Icon::kClock, S::kLine, {0, -0.55F, 0, 0}},
+    {Icon::kClock, S::kLine, {0, 0, 0.4F, 0.2F}},
     {Icon::kSun, S::kDisc, {0, 0, 0.42F}},
 };
 

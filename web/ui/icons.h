@@ -31,6 +31,15 @@ enum class Icon : uint8_t {
   kClose,
   kFit,
   kGrid,
+  kQuestion,
+  kList,
+  kLines,
+  kPrompt,
+  kBolt,
+  kDots,
+  kCode,
+  kArrows,
+  kClock,
 };
 
 /// Draws within a square of `size` around `center`.

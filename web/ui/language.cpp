@@ -27,8 +27,7 @@ struct Catalogue {
 
 std::string_view g_language = "en";
 
-Catalogue read_catalogue(std::string_view text) {
-  Catalogue catalogue;
+void read_catalogue(std::string_view text, Catalogue& catalogue) {
   std::string_view english;
   while (!text.empty()) {
     const std::string_view line = cut_off(text, '\n');
@@ -41,10 +40,9 @@ Catalogue read_catalogue(std::string_view text) {
       catalogue.whole.emplace(english, line.substr(2));
     }
   }
-  return catalogue;
 }
 
-/// What a language has for `ending`. Null: English.
+/// What a language has in its files with that `ending`. Null: English.
 Catalogue* catalogue(std::string_view ending) {
   static std::map<std::string, Catalogue> all;
   if (g_language == "en") return nullptr;
@@ -52,9 +50,19 @@ Catalogue* catalogue(std::string_view ending) {
   const auto known = all.find(name);
   if (known != all.end()) return &known->second;
   for (const generated::EmbeddedFile& file : generated::texts()) {
-    if (file.path == name) return &all.emplace(name, read_catalogue(file.bytes)).first->second;
+    const std::string_view path = file.path;
+    if (path.starts_with(g_language) && path.substr(path.find('.')) == ending) {
+      read_catalogue(file.bytes, all[name]);
+    }
   }
-  return nullptr;
+  // Of two that fit, the one with more words of its own is meant.
+  std::vector<Pattern>& patterns = all[name].patterns;
+  if (ending == ".txt") {
+    std::stable_sort(patterns.begin(), patterns.end(), [](const Pattern& a, const Pattern& b) {
+      return a.english.size() > b.english.size();
+    });
+  }
+  return &all[name];
 }
 
 /// What stands in the pattern's holes, if `words` are such.

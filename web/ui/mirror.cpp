@@ -14,7 +14,7 @@ namespace {
 constexpr std::string_view kRoles[] = {"region",     "heading", "text",   "status", "log",
                                        "code",       "button",  "toggle", "slider", "textbox",
                                        "textarea",   "choice",  "option", "table",  "row",
-                                       "headercell", "cell",    "list",   "item"};
+                                       "headercell", "cell",    "list",   "item",   "dialog"};
 
 void append_text(std::string& out, std::string_view key, std::string_view text) {
   if (text.empty()) return;
@@ -39,6 +39,7 @@ void Mirror::begin_frame() {
 void Mirror::open(Node node) {
   node.label = tr(node.label);
   node.depth = depth_++;
+  node.is_hidden = hides_;
   nodes_.push_back(std::move(node));
 }
 
@@ -63,7 +64,8 @@ std::optional<std::string> Mirror::take(std::string_view id, std::string_view ki
   return taken;
 }
 
-std::string Mirror::json() const {
+std::string Mirror::json(float zoom) const {
+  const auto pixels = [zoom](int16_t at) { return std::to_string(static_cast<int>(at * zoom)); };
   std::string out = "[";
   for (const Node& node : nodes_) {
     if (out.size() > 1) out += ",\n";
@@ -75,9 +77,10 @@ std::string Mirror::json() const {
     append_text(out, "value", node.value);
     append_text(out, "shortcut", node.shortcut);
     if (node.x >= 0) {
-      out += ",\"at\":\"" + std::to_string(node.x) + "," + std::to_string(node.y) + "\"";
+      out += ",\"at\":\"" + pixels(node.x) + "," + pixels(node.y) + "\"";
     }
     if (node.disabled) out += ",\"disabled\":true";
+    if (node.is_hidden) out += ",\"hidden\":true";
     if (node.on) out += ",\"on\":true";
     if (node.role == Role::kSlider) {
       char range[96];

@@ -35,6 +35,7 @@ enum class Role : uint8_t {
   kCell,
   kList,
   kItem,
+  kDialog,  // takes the keyboard while it is there
 };
 
 struct Node {
@@ -50,6 +51,7 @@ struct Node {
   uint16_t depth = 0;
   int16_t x = -1;  // where a finger can reach it, in CSS pixels; -1: out of sight
   int16_t y = -1;
+  bool is_hidden = false;  // behind a tab: keys do not reach it
 };
 
 /// What a reader of the mirror did: `click`, `set` (with a value), `key` (in a text box), `focus`,
@@ -72,6 +74,12 @@ class Mirror {
     close();
   }
 
+  /// What is recorded from now on is hidden, or no longer.
+  void hide(bool hides) { hides_ = hides; }
+
+  /// Takes back the nodes from that place on.
+  void forget_from(size_t place) { nodes_.resize(place); }
+
   /// Tells where the control `id` is, which was recorded a moment ago.
   void place(std::string_view id, float x, float y);
 
@@ -87,8 +95,9 @@ class Mirror {
   }
 
   [[nodiscard]] const std::vector<Node>& nodes() const { return nodes_; }
-  /// A JSON array of the nodes in reading order; each says how deep it lies.
-  [[nodiscard]] std::string json() const;
+  /// A JSON array of the nodes in reading order; each says how deep it lies. Places are
+  /// multiplied by `zoom`.
+  [[nodiscard]] std::string json(float zoom = 1) const;
 
  private:
   std::vector<Node> nodes_;
@@ -96,6 +105,7 @@ class Mirror {
   std::vector<Action> current_;
   std::string focused_;
   uint16_t depth_ = 0;
+  bool hides_ = false;
 };
 
 }  // namespace web::ui

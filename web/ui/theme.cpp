@@ -21,12 +21,12 @@ constexpr Palette palette_of(bool dark) {
       {&Palette::ground, 0x0D1016, 0xE9ECF1},    {&Palette::panel, 0x151A22, 0xFFFFFF},
       {&Palette::raised, 0x212835, 0xF0F2F6},    {&Palette::hover, 0x2B3443, 0xE3E7EE},
       {&Palette::pressed, 0x364153, 0xD5DBE5},   {&Palette::line, 0x262E3B, 0xDDE2EA},
-      {&Palette::text, 0xE8EBF0, 0x1A2230},      {&Palette::muted, 0x9BA6B7, 0x566275},
-      {&Palette::faint, 0x5D697B, 0x98A2B3},     {&Palette::accent, 0xE8B04A, 0xB47708},
-      {&Palette::on_accent, 0x1C1504, 0xFFFFFF}, {&Palette::running, 0x4CC38A, 0x14804A},
-      {&Palette::ready, 0x5AA9FF, 0x1F6FD6},     {&Palette::waiting, 0xF08C4F, 0xC4570F},
-      {&Palette::sleeping, 0xA78BFA, 0x7447D8},  {&Palette::failed, 0xF2606A, 0xC9303C},
-      {&Palette::done, 0x6B7688, 0x7C8798},      {&Palette::good, 0x4CC38A, 0x14804A},
+      {&Palette::text, 0xE8EBF0, 0x1A2230},      {&Palette::muted, 0xA6B0C0, 0x4B5668},
+      {&Palette::faint, 0x8793A6, 0x5F6A7C},     {&Palette::accent, 0xE8B04A, 0x8A5A05},
+      {&Palette::on_accent, 0x1C1504, 0xFFFFFF}, {&Palette::running, 0x4CC38A, 0x117644},
+      {&Palette::ready, 0x5AA9FF, 0x1A63C2},     {&Palette::waiting, 0xF08C4F, 0xAB4A0A},
+      {&Palette::sleeping, 0xA78BFA, 0x7447D8},  {&Palette::failed, 0xF2606A, 0xC02A36},
+      {&Palette::done, 0x8793A6, 0x5F6A7C},      {&Palette::good, 0x4CC38A, 0x117644},
   };
   Palette palette{};
   for (const Color& color : kColors) palette.*color.which = rgb(dark ? color.dark : color.light);

@@ -22,6 +22,16 @@ void keep_drag() {
   g_is_kept = true;
 }
 
+bool is_asked_for_menu() {
+  constexpr float kLongSeconds = 0.4F;
+  if (ImGui::IsItemClicked(ImGuiMouseButton_Right)) return true;
+  const bool is_long = ImGui::IsItemActive() &&
+                       ImGui::GetIO().MouseDownDuration[0] > kLongSeconds &&
+                       !ImGui::IsMouseDragging(ImGuiMouseButton_Left);
+  if (is_long) ImGui::ClearActiveID();  // lifting the finger is no click then
+  return is_long;
+}
+
 bool is_tapped() {
   const ImGuiIO& io = ImGui::GetIO();
   const float far = io.MouseDragThreshold * io.MouseDragThreshold;

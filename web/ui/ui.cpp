@@ -138,7 +138,8 @@ Overlay::~Overlay() {
 
 bool is_clicked_beside() {
   return ImGui::IsMouseClicked(ImGuiMouseButton_Left) &&
-         !ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem);
+         !ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem |
+                                 ImGuiHoveredFlags_ChildWindows);
 }
 
 void write(std::string_view words, Style style, ImU32 color) {
@@ -151,6 +152,36 @@ float draw_text(ImVec2 at, std::string_view words, Style style, ImU32 color, flo
   const std::string cut = room != 0 ? fitted(words, room) : std::string(words);
   canvas().AddText(at, color, cut.data(), end_of(cut));
   return at.x + text_size(cut).x;
+}
+
+void draw_centered(ImVec2 middle, std::string_view words, Style style, ImU32 color, float room) {
+  const Letters letters(style, color);
+  const std::string cut = room != 0 ? fitted_middle(words, room) : std::string(words);
+  canvas().AddText(ImFloor(middle - text_size(cut) * 0.5F), color, cut.data(), end_of(cut));
+}
+
+void draw_dashed(ImVec2 from, ImVec2 to, ImU32 color, float width) {
+  constexpr float kPeriod = 10;
+  const float count =
+      ImClamp(std::round(std::sqrt(ImLengthSqr(to - from)) / kPeriod), 1.0F, 400.0F);
+  for (float dash = 0; dash < count; ++dash) {
+    canvas().AddLine(ImLerp(from, to, (dash + 0.2F) / count),
+                     ImLerp(from, to, (dash + 0.8F) / count), color, width);
+  }
+}
+
+void draw_dashed(const Rect& frame, ImU32 color, float rounding, float width) {
+  Rect inner = frame;
+  inner.Expand(-rounding);
+  const ImVec2 corners[] = {inner.GetBR(), inner.GetBL(), inner.GetTL(), inner.GetTR()};
+  constexpr ImVec2 kOutwards[] = {{0, 1}, {-1, 0}, {0, -1}, {1, 0}};
+  for (size_t i = 0; i < 4; ++i) {
+    const float angle = static_cast<float>(i) * IM_PI / 2;
+    canvas().PathArcTo(corners[i], rounding, angle + 0.25F, angle + IM_PI / 2 - 0.25F);
+    canvas().PathStroke(color, width);
+    const ImVec2 out = kOutwards[i] * rounding;
+    draw_dashed(corners[i] + out, corners[(i + 1) % 4] + out, color, width);
+  }
 }
 
 ImVec2 text_size(std::string_view words) {
@@ -244,7 +275,7 @@ void legend(std::string_view words, ImU32 color, ImVec2 gaps,
 }
 
 void empty_panel(std::string_view id, std::string_view english) {
-  tell(id, english);
+  mirror().add({.id = std::string(id), .label = std::string(english), .value = "empty"});
   if (!visible()) return;
   const std::string words = tr(english);
   const Letters letters(kPlain, colors.faint);
@@ -263,6 +294,7 @@ void focus_ring(std::string_view id, const Rect& rect, float rounding) {
   const ImVec2 middle = rect.GetCenter();
   if (ImGui::GetCurrentWindow()->ClipRect.Contains(middle)) mirror().place(id, middle.x, middle.y);
   if (!mirror().is_focused(id)) return;
+  if (mirror().take(id, "focus")) ImGui::ScrollToRect(ImGui::GetCurrentWindow(), rect);
   const ImVec2 gap(2, 2);
   ImGui::GetForegroundDrawList()->AddRect(rect.Min - gap, rect.Max + gap, colors.accent,
                                           rounding + gap.x, 2.0F);
@@ -273,6 +305,8 @@ void hint(std::string_view words) {
 }
 
 void tooltip(std::string_view english, std::string_view shortcut) {
+  // A finger does not hover: the words would stay where it was lifted.
+  if (ImGui::GetIO().MouseSource == ImGuiMouseSource_TouchScreen) return;
   const std::string words = tr(english);
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(10, 7));
   ImGui::PushStyleVar(ImGuiStyleVar_WindowRounding, 6);
@@ -325,6 +359,16 @@ std::string fitted_lines(std::string_view words, float width, size_t lines) {
   if (count <= lines) return std::string(words);
   const auto kept = static_cast<size_t>(last - words.data());
   return std::string(words.substr(0, kept)) + fitted(words.substr(kept), width);
+}
+
+std::string fitted_middle(std::string_view words, float width) {
+  const float whole = text_size(words).x;
+  if (whole <= width) return std::string(words);
+  const char* tail = nullptr;
+  ImGui::GetFont()->CalcTextSizeA(ImGui::GetFontSize(), whole - width * 0.4F, -1.0F, words.data(),
+                                  end_of(words), &tail);
+  const std::string end(tail, end_of(words));
+  return fitted(words, width - text_size(end).x) + end;
 }
 
 std::string fitted_end(std::string_view words, float width) {

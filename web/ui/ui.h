@@ -24,6 +24,9 @@ namespace web::ui {
 /// A rectangle of the screen in CSS pixels.
 using Rect = ImRect;
 
+/// Narrower than this, a window is that of a phone.
+inline constexpr float kPhone = 600.0F;
+
 /// What a host offers to text fields. If `edit` is empty, ImGui edits the text itself.
 struct TextHost {
   /// Shows the platform's own editor over `rect` for the control `id`. It posts `set` actions.
@@ -178,6 +181,11 @@ void hint(std::string_view words);
 void write(std::string_view words, Style style, ImU32 color);
 /// The same anywhere in the window, cut to `room` unless that is 0. Returns where they end.
 float draw_text(ImVec2 at, std::string_view words, Style style, ImU32 color, float room = 0);
+/// The same around `middle`; what does not fit `room` is cut out of their middle.
+void draw_centered(ImVec2 middle, std::string_view words, Style style, ImU32 color, float room = 0);
+/// What is not there is drawn in dashes.
+void draw_dashed(ImVec2 from, ImVec2 to, ImU32 color, float width);
+void draw_dashed(const Rect& frame, ImU32 color, float rounding, float width);
 /// How much room words take.
 ImVec2 text_size(std::string_view words);
 ImVec2 text_size(std::string_view words, Style style);
@@ -187,6 +195,8 @@ ImVec2 text_size(std::string_view words, Style style);
 void scroll_by_touch();
 /// The control that is held now (a slider, the timeline) follows the finger itself.
 void keep_drag();
+/// Whether the last control's menu is asked for: by the right button, or by a long press.
+bool is_asked_for_menu();
 /// Whether the button or the finger was lifted now where it had gone down: a click, not a drag.
 bool is_tapped();
 
@@ -208,6 +218,8 @@ void draw_aside(std::string_view words, ImVec2 at, float right);
 std::string fitted(std::string_view words, float width);
 /// The same for a paragraph of at most so many lines.
 std::string fitted_lines(std::string_view words, float width, size_t lines);
+/// Cut in its middle instead, for names.
+std::string fitted_middle(std::string_view words, float width);
 /// Cut at its front instead, for what matters most at its end.
 std::string fitted_end(std::string_view words, float width);
 

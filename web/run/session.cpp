@@ -1,0 +1,277 @@
+#include "web/run/session.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "engine/world/hash.h"
+#include "sim/scenario/gallery.h"
+#include "sim/yaml/problem.h"
+
+namespace web {
+namespace {
+
+/// Short runs are shown whole from the start: the scrubber and the lanes know where they lead.
+/// Close together at first; the timeline spreads them as memory demands.
+constexpr uint64_t kSnapshotSpacing = 8;
+constexpr uint64_t kDiscoverSteps = 2'000;
+constexpr double kDiscoverBudgetMs = 60;
+
+engine::Policy policy_of(const Link& link, const sim::scenario::Scenario& scenario) {
+  return link.policy.value_or(scenario.policy.value_or(engine::Policy::kFifo));
+}
+
+double now_ms() {
+  const auto since = std::chrono::steady_clock::now().time_since_epoch();
+  return std::chrono::duration<double, std::milli>(since).count();
+}
+
+}  // namespace
+
+std::unique_ptr<Session> Session::open(const Link& link, std::string& problem, size_t arena_bytes) {
+  const auto entry = sim::scenario::find_in_gallery(link.scenario);
+  if (!entry && link.text.empty()) {
+    problem = "there is no scenario \"" + link.scenario + "\"";
+    return nullptr;
+  }
+  const std::string_view text = link.text.empty() ? entry->text : std::string_view(link.text);
+  auto parsed = sim::scenario::parse(entry ? entry->file : "scenario.yaml", text);
+  if (!parsed) {
+    problem = sim::yaml::format_problems(parsed.error());
+    return nullptr;
+  }
+  std::unique_ptr<Session> session(new Session());
+  session->spec_.scenario = std::move(parsed.value());
+  sim::scenario::Scenario& scenario = session->spec_.scenario;
+  for (const auto& [name, value] : link.knobs) {
+    if (auto mistake = sim::scenario::set_knob(scenario, name + "=" + value)) {
+      problem = *mistake;
+      return nullptr;
+    }
+  }
+  const std::vector<sim::yaml::Problem> problems = sim::scenario::problems_of(scenario);
+  if (!problems.empty()) {
+    problem = sim::yaml::format_problems(problems);
+    return nullptr;
+  }
+  session->has_network_ = scenario.topology.nodes.size() > 1;
+  static uint64_t opened = 0;
+  session->serial_ = ++opened;
+  session->origin_ = link;
+  // What is said of this place belongs to the app.
+  session->origin_.bookmarks.clear();
+  session->origin_.stops.clear();
+  session->origin_.panels.clear();
+  session->origin_.door.clear();
+  session->origin_.selection = {};
+  session->origin_.has_step = true;
+  session->spec_.seed = link.seed;
+  session->spec_.policy = policy_of(link, scenario);
+  session->spec_.until = link.until;
+  session->spec_.max_steps = kStepsMax;
+  session->spec_.inputs = link.inputs;
+  session->spec_.choices = link.choices;
+  engine::WorldOptions world;
+  if (arena_bytes > 0) world.arena = {.reserve_bytes = arena_bytes, .limit_bytes = arena_bytes / 2};
+  session->run_ = sim::scenario::start(session->spec_, world);
+  session->timeline_ = std::make_unique<engine::Timeline>(
+      *session->run_, engine::TimelineOptions{.spacing = kSnapshotSpacing});
+  if (!link.inputs.empty()) session->timeline_->schedule(link.inputs);
+  session->stories_.emplace(session->timeline_->active_branch(),
+                            sim::scenario::StoryFollower(session->spec_.scenario));
+  session->look_ahead();
+  if (link.step > 0) session->seek(link.step);
+  return session;
+}
+
+bool Session::at_end() const {
+  return timeline_->run_end() != engine::RunEnd::kNotYet && position() == known_end();
+}
+
+std::optional<size_t> Session::story_step() const {
+  std::optional<size_t> present;
+  for (const sim::scenario::StoryPlace& place : story()) {
+    if (place.position <= position()) present = place.story_step;
+  }
+  return present;
+}
+
+const sim::scenario::Look* Session::look() const {
+  for (const sim::scenario::StoryPlace& place : story()) {
+    if (place.position != position()) continue;
+    const auto& look = spec_.scenario.story[place.story_step].look;
+    if (look) return &*look;
+  }
+  return nullptr;
+}
+
+void Session::moved() {
+  ++moves_;
+  view_.reset();
+  network_.reset();
+  if (moves_ == 1) learn_machines();
+  if (moves_ == 1 || history_branch_ != timeline_->active_branch()) {
+    // What ended before the fork has the same name on both.
+    const uint32_t branch = timeline_->active_branch();
+    names_.try_emplace(branch, names_[history_branch_]).first->second.learn(run_->world());
+    history_branch_ = branch;
+    history_.reset();
+    conversations_.reset();
+    measures_ = Measures(has_network_ ? Measures::Axis::kTime : Measures::Axis::kSteps);
+    cluster_.reset();
+  }
+  if (has_cluster()) cluster_.catch_up(run_->world());
+  if (moves_ == 1) stories_.at(history_branch_).look(*run_, names());
+  history_.catch_up(run_->world().trace());
+  if (at_end()) verdict_ = sim::scenario::judge(spec_.scenario, *run_);
+}
+
+bool Session::step() {
+  if (!timeline_->forward()) return false;
+  if (has_network_) {
+    Capture& capture = captures_[timeline_->active_branch()];
+    if (position() > capture.steps()) capture.catch_up(run_->world());
+  }
+  engine::EventNames& names = names_[history_branch_];
+  // What lives only for a few steps is named as well, however fast it all goes by.
+  if (position() > history_.steps()) {
+    const uint64_t before = history_.created();
+    history_.catch_up(run_->world().trace());
+    if (history_.created() != before || names.has_missed(run_->world())) {
+      names.learn_new(run_->world());
+    }
+  }
+  sim::scenario::StoryFollower& story = stories_.at(history_branch_);
+  if (position() > story.steps()) story.look(*run_, names);
+  return true;
+}
+
+const engine::WorldView& Session::view() const {
+  if (!view_) view_ = engine::look(run_->world());
+  return *view_;
+}
+
+const sim::net::NetView& Session::network() const {
+  if (!network_) network_ = sim::net::look_at_network(run_->world());
+  return *network_;
+}
+
+const Conversations& Session::conversations() const {
+  conversations_.catch_up(capture());
+  return conversations_;
+}
+
+const engine::EventNames& Session::names(uint32_t branch) const {
+  const auto known = names_.find(branch);
+  return known == names_.end() ? names() : known->second;
+}
+
+const Measures& Session::measures() const {
+  measures_.catch_up(run_->world().trace());
+  return measures_;
+}
+
+void Session::learn_machines() {
+  for (const sim::net::MachineView& machine : network().machines) {
+    names_[history_branch_].learn_node(machine.id, machine.name);
+  }
+}
+
+bool Session::forward(uint64_t steps, double budget_ms, const Halt& halt) {
+  // The clock is asked now and then only: most steps take less time than asking.
+  constexpr uint64_t kStepsBetweenLooks = 32;
+  const double until = now_ms() + budget_ms;
+  bool more = true;
+  for (uint64_t taken = 0; taken < steps && more; ++taken) {
+    more = step();
+    if (halt && halt()) break;
+    if (taken % kStepsBetweenLooks == kStepsBetweenLooks - 1 && now_ms() > until) break;
+  }
+  moved();
+  return more;
+}
+
+void Session::advance_to(uint64_t target) {
+  while (position() < target && step()) {
+  }
+}
+
+void Session::seek(uint64_t position) {
+  // Beyond what is known, each step is looked at.
+  timeline_->seek(std::min(position, has_network_ ? capture().steps() : history_.steps()));
+  advance_to(position);
+  moved();
+}
+
+void Session::look_ahead() {
+  moved();
+  const uint64_t from = position();
+  const double until = now_ms() + kDiscoverBudgetMs;
+  for (uint64_t taken = 0; taken < kDiscoverSteps && step() && now_ms() < until; ++taken) {
+  }
+  timeline_->seek(from);
+  moved();
+}
+
+const Capture& Session::capture() const {
+  static const Capture kNone;
+  const auto found = captures_.find(timeline_->active_branch());
+  return found == captures_.end() ? kNone : found->second;
+}
+
+bool Session::intervene(const std::string& input) {
+  const uint32_t branch = timeline_->active_branch();
+  const engine::TraceLog::Place from{run_->world().state().events(), position(), now()};
+  const bool found = timeline_->intervene(input);
+  follow_fork(branch, from);
+  if (has_network_) captures_[timeline_->active_branch()].catch_up(run_->world());
+  look_ahead();
+  return found;
+}
+
+void Session::change_inputs(std::vector<engine::Input> inputs, const std::string& cause) {
+  const uint32_t branch = timeline_->active_branch();
+  timeline_->change_inputs(std::move(inputs), cause);
+  follow_fork(branch, {run_->world().state().events(), position(), now()});
+  look_ahead();
+}
+
+void Session::follow_fork(uint32_t branch, const engine::TraceLog::Place& from) {
+  const uint32_t active = timeline_->active_branch();
+  if (active == branch) return;
+  stories_.emplace(active, stories_.at(branch).until(from));
+  if (has_network_) captures_[active] = captures_[branch].until(from);
+}
+
+void Session::switch_to(uint32_t branch) {
+  const uint64_t target = position();
+  const uint64_t known = has_network_ ? captures_[branch].steps() : target;
+  timeline_->switch_to(branch, std::min(target, known));
+  advance_to(target);
+  moved();
+}
+
+Link Session::link() const {
+  Link link = origin_;
+  link.policy = spec_.policy;
+  link.step = position();
+  link.inputs = timeline_->all_inputs();
+  link.identity = spec_.scenario.identity;
+  return link;
+}
+
+uint64_t Session::arena_digest() {
+  engine::Arena& arena = run_->world().arena();
+  arena.begin_raw_access();
+  uint64_t digest = 0;
+  const auto fold = [&](size_t first, size_t last) {
+    const char* const at = arena.base() + first * engine::kPageBytes;
+    digest =
+        engine::roll(digest, engine::hash_bytes({at, (last - first) * engine::kPageBytes}), last);
+  };
+  fold(0, arena.head_pages());
+  fold(arena.first_data_page(), arena.end_page());
+  arena.end_raw_access();
+  return digest;
+}
+
+}  // namespace web

@@ -1,0 +1,57 @@
+#include "web/run/time_scale.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace web {
+
+void TimeScale::catch_up(const Session& session) {
+  constexpr uint64_t kShortRunSteps = 2'000;
+  constexpr size_t kTicksMax = 32'768;
+  const engine::Timeline& timeline = session.timeline();
+  if (serial_ != session.serial() || branch_ != timeline.active_branch()) *this = TimeScale();
+  serial_ = session.serial();
+  branch_ = timeline.active_branch();
+  session.world().trace().read_on(read_to_,
+                                  [&](const auto& placed) { note({placed.step, placed.at}); });
+  if (ticks_.size() > kTicksMax) {
+    grain_ns_ = read_to_.at.ns / static_cast<int64_t>(kTicksMax / 2);
+    for (const Tick& tick : std::exchange(ticks_, {Tick()})) note(tick);
+  }
+  steps_ = session.known_end();
+  const bool has_ended = timeline.run_end() != engine::RunEnd::kNotYet;
+  const engine::Instant until = timeline.run().until();
+  end_ = has_ended || until == engine::kEndOfTime ? ticks_.back().at : until;
+  time_weight_ = end_.ns == 0 ? 0 : has_ended && steps_ <= kShortRunSteps ? 0.5 : 1;
+}
+
+void TimeScale::note(const Tick& tick) {
+  if (tick.at.ns - ticks_.back().at.ns > grain_ns_) ticks_.push_back(tick);
+}
+
+engine::Instant TimeScale::instant_of(uint64_t position) const {
+  const auto after = std::partition_point(ticks_.begin(), ticks_.end(),
+                                          [&](const Tick& tick) { return tick.step <= position; });
+  return (after - 1)->at;
+}
+
+double TimeScale::share_of(uint64_t position) const {
+  const auto part = [](auto some, auto all) {
+    return all == 0 ? 0 : std::min(static_cast<double>(some) / static_cast<double>(all), 1.0);
+  };
+  return time_weight_ * part(instant_of(position).ns, end_.ns) +
+         (1 - time_weight_) * part(position, steps_);
+}
+
+uint64_t TimeScale::position_at(double share) const {
+  if (share <= 0) return 0;
+  uint64_t low = 0;
+  uint64_t high = steps_;
+  while (high - low > 1) {
+    const uint64_t middle = low + (high - low) / 2;
+    (share_of(middle) <= share ? low : high) = middle;
+  }
+  return share - share_of(low) < share_of(high) - share ? low : high;
+}
+
+}  // namespace web
