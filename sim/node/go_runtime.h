@@ -117,6 +117,7 @@ class GoRuntime final : public TaskModel {
     engine::Duration delay = kSysmonLeast;
   };
 
+  void describe(ModelView& view) const override;
   static void woken(engine::Alarm& alarm);
   static void ran_out(Kernel::Thread& thread);
   G& make(uint32_t plan, engine::Instant asked);

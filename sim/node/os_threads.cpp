@@ -124,7 +124,9 @@ void Kernel::rang(engine::Alarm& alarm) {
 }
 
 TaskModel::TaskModel(const TaskPlans& plans, uint32_t cores, engine::Duration spawn_cost)
-    : plans_(plans), kernel_(cores, report_), spawn_cost_(spawn_cost), began_(engine::now()) {}
+    : plans_(plans), kernel_(cores, report_), spawn_cost_(spawn_cost), began_(engine::now()) {
+  engine::world_local<TaskModels>().all.push_back(*this);
+}
 
 void TaskModel::begin(Task& task, uint32_t plan, engine::Instant asked) {
   task.id = created_++;

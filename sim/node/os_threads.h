@@ -19,7 +19,9 @@
 #include <vector>
 
 #include "engine/task/go.h"
+#include "engine/world/local.h"
 #include "sim/node/cpu.h"
+#include "sim/node/model_view.h"
 
 namespace sim::node {
 
@@ -103,6 +105,8 @@ class Kernel {
   void run(Thread& thread, engine::Duration length);
   /// It asked for no more than it has had by now: `ran` follows as soon as it has a core.
   void cut(Thread& thread);
+  [[nodiscard]] size_t cores() const { return cores_.size(); }
+  [[nodiscard]] size_t index_of(const Core& core) const;
 
  private:
   static void rang(engine::Alarm& alarm);
@@ -117,11 +121,12 @@ class Kernel {
 };
 
 /// What both models share: the tasks and the account of them.
-class TaskModel {
+class TaskModel : public engine::ListNode<TaskModel> {
  public:
   [[nodiscard]] bool done() const { return live_ == 0; }
   /// Complete once it is done.
   [[nodiscard]] const SchedulingReport& report() const { return report_; }
+  [[nodiscard]] ModelView view(engine::Instant now) const;
 
   class [[nodiscard]] Finished : public engine::Await<Finished> {
    public:
@@ -154,7 +159,9 @@ class TaskModel {
   };
 
   TaskModel(const TaskPlans& plans, uint32_t cores, engine::Duration spawn_cost);
-  ~TaskModel() = default;
+  virtual ~TaskModel() = default;
+  /// Fills in what the cores do, and how many tasks wait for something else than a core.
+  virtual void describe(ModelView& view) const = 0;
   /// `task` begins; it was asked for at `asked`.
   void begin(Task& task, uint32_t plan, engine::Instant asked);
   /// The processor time of its step has been had. Goes on to the next, or the next spawn.
@@ -182,6 +189,11 @@ class TaskModel {
   int64_t memory_ = 0;
   int64_t reserved_ = 0;
   engine::WaitList waiters_;
+};
+
+/// The models of a world, for views.
+struct TaskModels final : engine::WorldLocal {
+  engine::List<TaskModel, TaskModel> all;
 };
 
 /// Each task has a thread for itself, also while it waits: one made for it, or one of a pool.
@@ -213,6 +225,7 @@ class ThreadPool final : public TaskModel {
     int64_t touched = 0;
     bool pooled = false;
   };
+  void describe(ModelView& view) const override;
   static void woken(engine::Alarm& alarm);
   static void ran_out(Kernel::Thread& thread);
   void spawn(uint32_t plan, engine::Instant asked);

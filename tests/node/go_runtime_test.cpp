@@ -223,3 +223,29 @@ TEST_CASE("a process that ends while its tasks run leaves nothing behind") {
   });
   CHECK(outcome.now == Instant{} + kMillisecond);
 }
+
+TEST_CASE("a view of the models has each task in one place, and tells what keeps a thread") {
+  const auto run = support::start([]() -> Task<> {
+    const TaskPlans plans = {plan_of({spawn(1, 30), spawn(2, 3)}),
+                             plan_of({compute_for(kMillisecond), wait_for(kSecond)}),
+                             plan_of({syscall_for(kSecond)})};
+    GoRuntime go(kKey, {.cores = 2}, plans);
+    ThreadPool os({.cores = 2}, plans);
+    co_await sleep_for(2 * kSecond);
+  });
+  std::vector<sim::node::ModelView> halfway;
+  while (run->step()) {
+    const auto models = sim::node::look_at_models(run->world());
+    for (const sim::node::ModelView& model : models) REQUIRE(model.ready <= 34);
+    if (run->now().ns < kSecond.ns / 2) halfway = models;
+  }
+  REQUIRE(halfway.size() == 2);
+  for (const sim::node::ModelView& model : halfway) {
+    CHECK(model.in_io == 30);
+    CHECK(model.in_syscall == 3);
+    CHECK(model.ready == 0);
+  }
+  CHECK(halfway[0].threads < 10);
+  CHECK(halfway[1].threads == 33);
+  CHECK(sim::node::look_at_models(run->world()).empty());
+}
