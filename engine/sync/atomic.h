@@ -39,9 +39,12 @@ class Atomic {
     return detail::AccessOp(
         core_.get(), [old = std::move(old), desired = std::move(desired)](Core& core) mutable {
           const bool swaps = core.value == old;
-          if (swaps) core.value = std::move(desired);
           detail::note(core, swaps ? EventKind::kWrite : EventKind::kRead);
-          return swaps;
+          detail::note_taken(core.value);
+          if (!swaps) return false;
+          core.value = std::move(desired);
+          detail::note_given(core.value);
+          return true;
         });
   }
   /// Gives the new value. Wraps around as Go's integers do.
@@ -72,7 +75,10 @@ class Atomic {
   auto change(F fn) const {
     return detail::AccessOp(core_.get(), [fn = std::move(fn)](Core& core) mutable {
       detail::note(core, EventKind::kWrite);
-      return fn(core.value);
+      detail::note_taken(core.value);
+      auto result = fn(core.value);
+      detail::note_given(core.value);
+      return result;
     });
   }
   Ref<Core> core_;

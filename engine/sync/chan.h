@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "engine/sync/ring_buffer.h"
+#include "engine/sync/values.h"
 #include "engine/task/print.h"
 #include "engine/task/scheduler.h"
 #include "engine/world/object.h"
@@ -34,7 +35,8 @@ class ChanCore : public Object {
   [[nodiscard]] bool is_timer() const { return is_timer_; }
   /// When the next one comes; kEndOfTime if none will.
   [[nodiscard]] virtual Instant due() const { return kEndOfTime; }
-  /// Appends the text of each buffered value. For views: runs outside the world's scope.
+  /// Appends the text of each buffered value, then of each waiting sender's. For views: runs
+  /// outside the world's scope.
   virtual void describe_items(std::vector<std::string>& out) const = 0;
   /// No more sends. Wakes every waiter. Panics if it is closed.
   void close();
@@ -206,6 +208,7 @@ class ChanOf : public ChanCore {
       return false;
     buffer_.push_back(std::move(value));
     emit(EventKind::kSend, id(), current_id(), buffer_.size());
+    note_newest();
     return true;
   }
 
@@ -213,6 +216,7 @@ class ChanOf : public ChanCore {
     if (buffer_.size() == 0 || !senders_.empty()) return false;
     buffer_.pop_front(value);
     emit(EventKind::kReceive, id(), current_id(), buffer_.size());
+    note_taken(*value);
     return true;
   }
 
@@ -225,9 +229,10 @@ class ChanOf : public ChanCore {
       return false;
     }
     if (Waiter* const receiver = receivers_.pop_front()) {
-      Parcel<std::optional<T>>::of(*receiver).value.emplace(std::move(value));
+      const T& handed = Parcel<std::optional<T>>::of(*receiver).value.emplace(std::move(value));
       Goroutine& task = Scheduler::served(*receiver);
       const uint64_t event = emit(EventKind::kHandOver, id(), current_id(), task.id().value);
+      note_given(handed);
       scheduler().ready_because(task, event);
       return true;
     }
@@ -249,7 +254,7 @@ class ChanOf : public ChanCore {
       } else {
         value.emplace(std::move(sent));
       }
-      wake_sender(*sender);
+      wake_sender(*sender, *value);
       return true;
     }
     if (!closed_) return false;
@@ -265,14 +270,9 @@ class ChanOf : public ChanCore {
 
   [[nodiscard]] uint32_t length() const override { return buffer_.size(); }
   void describe_items(std::vector<std::string>& out) const override {
-    for (uint32_t i = 0; i < buffer_.size(); ++i) {
-      std::string text;
-      if constexpr (requires(const T& item) { append_operand(text, item); }) {
-        append_operand(text, buffer_[i]);
-      } else {
-        text = "value";
-      }
-      out.push_back(std::move(text));
+    for (uint32_t i = 0; i < buffer_.size(); ++i) append_value(out.emplace_back(), buffer_[i]);
+    for (const Waiter& sender : senders_) {
+      append_value(out.emplace_back(), Parcel<T>::of(const_cast<Waiter&>(sender)).value);
     }
   }
 
@@ -286,10 +286,16 @@ class ChanOf : public ChanCore {
   }
 
  private:
-  void wake_sender(Waiter& sender) {
+  void note_newest() const {
+    if (t_here.values != nullptr && buffer_.size() > 0) [[unlikely]]
+      note_given(buffer_[buffer_.size() - 1]);
+  }
+  void wake_sender(Waiter& sender, const T& received) {
     Goroutine& task = Scheduler::served(sender);
     const uint64_t event = emit(EventKind::kTakeOver, id(), current_id(),
                                 task.id().value | uint64_t{buffer_.size()} << 32);
+    note_taken(received);
+    note_newest();
     scheduler().ready_because(task, event);
   }
 

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <utility>
 
+#include "engine/sync/values.h"
 #include "engine/task/print.h"
 #include "engine/task/scheduler.h"
 #include "engine/world/object.h"
@@ -27,16 +28,6 @@ class SharedCore : public Object {
 };
 
 namespace detail {
-
-/// Appends the operand, or a word for what has no text.
-template <class T>
-void append_value(std::string& out, const T& value) {
-  if constexpr (requires { append_operand(out, value); }) {
-    append_operand(out, value);
-  } else {
-    out += "value";
-  }
-}
 
 /// Something happens to `object`, by the running goroutine.
 inline void note(const Object& object, EventKind kind, uint64_t arg = 0) {
@@ -62,7 +53,9 @@ class [[nodiscard]] AccessOp final : public Await<AccessOp<Core, F>> {
 template <class T>
 class SharedOf final : public SharedCore {
  public:
-  SharedOf(T initial, std::string_view name) : SharedCore(name), value(std::move(initial)) {}
+  SharedOf(T initial, std::string_view name) : SharedCore(name), value(std::move(initial)) {
+    note_given(value);
+  }
   [[nodiscard]] std::string describe() const override {
     std::string text;
     append_value(text, value);
@@ -71,6 +64,7 @@ class SharedOf final : public SharedCore {
   [[nodiscard]] auto read() {
     return AccessOp(this, [](SharedOf& variable) {
       note(variable, EventKind::kRead);
+      note_taken(variable.value);
       return T(variable.value);
     });
   }
@@ -78,6 +72,7 @@ class SharedOf final : public SharedCore {
     return AccessOp(this, [to = std::move(to)](SharedOf& variable) mutable {
       variable.value = std::move(to);
       note(variable, EventKind::kWrite);
+      note_given(variable.value);
     });
   }
   T value;

@@ -12,6 +12,13 @@ constexpr Duration kTimeSlice = 10 * kMillisecond;
 /// What it is taken to do in that time: an operation that need not wait costs 100 ns.
 constexpr uint32_t kOperationsPerSlice = 100'000;
 
+/// A goroutine may name itself and end in one step: no view would ever see that name.
+void note_last_name(const Goroutine& task) {
+  log_value(ValueLog::Role::kGiven, &task, [](std::string& out, const void* ended) {
+    out = display_name(*static_cast<const Goroutine*>(ended));
+  });
+}
+
 }  // namespace
 
 // The loop.
@@ -112,6 +119,8 @@ void Scheduler::attend(Goroutine& task) {
 
 void Scheduler::end_task(Goroutine& task) {
   emit(EventKind::kTaskEnd, task.id_.value);
+  if (t_here.values != nullptr) [[unlikely]]
+    note_last_name(task);
   if (task.id_ == task.process_.main_) {
     end_process(task.process_, ExitKind::kReturned, 0);
     return;

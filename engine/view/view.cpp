@@ -142,8 +142,13 @@ void add_object(WorldView& view, const Object& object) {
                    {},
                    chan.closed(),
                    ids_of(chan.senders()),
-                   ids_of(chan.receivers())};
+                   ids_of(chan.receivers()),
+                   {},
+                   chan.is_timer()};
       chan.describe_items(out.items);
+      const auto offered = out.items.end() - static_cast<ptrdiff_t>(out.senders.size());
+      out.offers.assign(offered, out.items.end());
+      out.items.erase(offered, out.items.end());
       view.chans.push_back(std::move(out));
       return;
     }
@@ -200,6 +205,10 @@ void put(std::vector<std::string>& names, uint32_t id, const std::string& name) 
 std::string get(const std::vector<std::string>& names, uint32_t id, const char* kind) {
   if (id < names.size() && !names[id].empty()) return names[id];
   return std::string(kind) + " " + std::to_string(id);
+}
+
+std::string after_colon(std::string_view value) {
+  return value.empty() ? "" : ": " + std::string(value);
 }
 
 }  // namespace
@@ -297,6 +306,9 @@ std::string EventNames::object(uint32_t id) const {
 std::string EventNames::process(uint32_t id) const {
   return get(processes_, id, "process");
 }
+void EventNames::learn_ended(uint32_t id, const std::string& name) {
+  put(tasks_, id, name);
+}
 void EventNames::learn_node(uint32_t id, const std::string& name) {
   put(nodes_, id, name);
 }
@@ -304,7 +316,7 @@ std::string EventNames::node(uint32_t id) const {
   return get(nodes_, id, "node");
 }
 
-std::string event_text(const Event& event, const EventNames& names) {
+std::string event_text(const Event& event, const EventNames& names, const EventValues& values) {
   const auto task = [&] { return names.task_in_full(event.subject); };
   const auto object = [&] { return names.object(event.subject); };
   const auto actor = [&] { return event.aux == 0 ? "the clock" : names.task_in_full(event.aux); };
@@ -358,10 +370,11 @@ std::string event_text(const Event& event, const EventNames& names) {
     case EventKind::kCreate:
       return object() + " is created (" + kind_name(static_cast<ObjectKind>(event.arg)) + ")";
     case EventKind::kSend:
-      return actor() + " sends on " + object();
+      return actor() + " sends on " + object() + after_colon(values.given);
     case EventKind::kReceive:
       return actor() + " receives from " + object() +
-             (event.arg == detail::kReceivedClosed ? ", which is closed" : "");
+             (event.arg == detail::kReceivedClosed ? ", which is closed"
+                                                   : after_colon(values.taken));
     case EventKind::kClose:
       return object() + " is closed";
     case EventKind::kLock:
@@ -371,14 +384,15 @@ std::string event_text(const Event& event, const EventNames& names) {
     case EventKind::kWaitGroupAdd:
       return actor() + " sets " + object() + " to " + arg;
     case EventKind::kRead:
-      return actor() + " reads " + object();
+      return actor() + " reads " + object() + after_colon(values.taken);
     case EventKind::kWrite:
-      return actor() + " writes " + object();
+      return actor() + " writes " + object() + after_colon(values.given);
     case EventKind::kHandOver:
-      return actor() + " hands a value over " + object() + " to " +
-             names.task_in_full(static_cast<uint32_t>(event.arg)) + ", which becomes ready";
+      return actor() + " hands " + std::string(values.given.empty() ? "a value" : values.given) +
+             " over " + object() + " to " + names.task_in_full(static_cast<uint32_t>(event.arg)) +
+             ", which becomes ready";
     case EventKind::kTakeOver:
-      return actor() + " receives from " + object() + "; " +
+      return actor() + " receives from " + object() + after_colon(values.taken) + "; " +
              names.task_in_full(static_cast<uint32_t>(event.arg)) + " has sent and becomes ready";
     case EventKind::kReadLock:
       return actor() + " takes " + object() + " for reading (" + arg + " readers)";
@@ -437,7 +451,7 @@ std::vector<EventLine> events_between(const TraceLog& log, uint64_t first, uint6
   std::vector<EventLine> lines;
   log.for_each(first, last, [&](const TraceLog::Placed& placed) {
     lines.push_back({placed.number, placed.step, placed.at, placed.cause(), placed.event.kind,
-                     event_text(placed.event, names)});
+                     event_text(placed.event, names, log.values().of(placed.number))});
     return true;
   });
   return lines;

@@ -47,6 +47,8 @@ struct ChanView {
   bool closed = false;
   std::vector<uint32_t> senders;  // goroutines that wait to send, in order
   std::vector<uint32_t> receivers;
+  std::vector<std::string> offers;  // what each of `senders` waits to send
+  bool is_timer = false;            // its values come from the clock
 };
 
 /// A mutex or a read-write mutex.
@@ -140,6 +142,8 @@ class EventNames {
   [[nodiscard]] std::string owner_of_task(uint32_t id) const;
   [[nodiscard]] std::string object(uint32_t id) const;
   [[nodiscard]] std::string process(uint32_t id) const;
+  /// A goroutine that has ended under a name which no look between two steps could see.
+  void learn_ended(uint32_t id, const std::string& name);
   /// A machine that events name by number.
   void learn_node(uint32_t id, const std::string& name);
   [[nodiscard]] std::string node(uint32_t id) const;
@@ -159,8 +163,8 @@ class EventNames {
   uint32_t renamed_ = 0;
 };
 
-/// What an event says, in words.
-std::string event_text(const Event& event, const EventNames& names);
+/// What an event says, in words; with its values, if they are known (TraceLog::values()).
+std::string event_text(const Event& event, const EventNames& names, const EventValues& values = {});
 /// The recorded events with first <= number < last, newest last, `limit` at most (the newest of
 /// them).
 std::vector<EventLine> events_between(const TraceLog& log, uint64_t first, uint64_t last,

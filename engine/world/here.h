@@ -9,6 +9,7 @@ namespace engine {
 
 class Arena;
 class Scheduler;
+class ValueLog;
 struct WorldState;
 class World;
 
@@ -18,7 +19,8 @@ struct Here {
   Scheduler* scheduler = nullptr;
   Arena* arena = nullptr;  // where operator new takes memory from; null: from the host
   World* world = nullptr;
-  World* worlds = nullptr;  // all live worlds of this thread, linked
+  ValueLog* values = nullptr;  // null: the world keeps none
+  World* worlds = nullptr;     // all live worlds of this thread, linked
 };
 extern constinit thread_local Here t_here;
 

@@ -254,6 +254,7 @@ uint64_t TraceLog::first_event_of(uint64_t step) const {
 
 TraceLog TraceLog::fork(uint64_t number) const {
   TraceLog copy(level_, budget_blocks_ * sizeof(Block));
+  copy.values_ = values_.fork(number);
   const auto index = static_cast<size_t>(number / kBlockEvents);
   for (size_t b = 0; b <= index && b < blocks_.size(); ++b) {
     if (blocks_[b] == nullptr || blocks_[b]->first + blocks_[b]->begin >= number) {

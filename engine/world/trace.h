@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "engine/world/time.h"
+#include "engine/world/value_log.h"
 
 namespace engine {
 
@@ -173,6 +174,9 @@ class TraceLog {
   explicit TraceLog(TraceLevel level, size_t budget_bytes);
 
   [[nodiscard]] bool on() const { return level_ == TraceLevel::kOn; }
+  /// What the events read, wrote and sent. Off, unless one with a budget is put here between steps.
+  [[nodiscard]] ValueLog& values() { return values_; }
+  [[nodiscard]] const ValueLog& values() const { return values_; }
 
   /// A stretch of history that lies in one block: `first` is the number of events[0], a multiple of
   /// History::kBatch; `step` and `at` are those before it.
@@ -243,6 +247,7 @@ class TraceLog {
   BlockPtr spare_;                // a dropped block, to be filled again
   size_t held_blocks_ = 0;
   size_t oldest_hint_ = 0;
+  ValueLog values_;
 };
 
 template <class Visit>

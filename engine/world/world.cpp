@@ -36,6 +36,7 @@ World::Scope::Scope(World& world) : outer_(t_here) {
   t_here.scheduler = t_here.state->scheduler;
   t_here.arena = &world.arena_;
   t_here.world = &world;
+  t_here.values = world.trace_.values().on() ? &world.trace_.values() : nullptr;
 }
 
 World::Scope::~Scope() {

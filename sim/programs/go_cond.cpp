@@ -22,6 +22,13 @@ namespace {
 struct Items {
   std::deque<int64_t> waiting;
   bool closed = false;  // nobody will put any more
+
+  /// As views show it: [3 4].
+  friend void append_operand(std::string& out, const Items& items) {
+    out += '[';
+    for (const int64_t item : items.waiting) out += numbered(out.back() == '[' ? "" : " ", item);
+    out += ']';
+  }
 };
 
 struct Queue {

@@ -143,7 +143,9 @@ void read_ending(const engine::World& world, const Env& env, Record& record) {
     auto& buffer = record.buffers.emplace_back();
     if (channel.len() == 0) continue;
     const engine::Object* const object = channel.recv().object();
-    static_cast<const engine::ChanCore*>(object)->describe_items(buffer);
+    const auto* const core = static_cast<const engine::ChanCore*>(object);
+    core->describe_items(buffer);
+    for ([[maybe_unused]] const engine::Waiter& sender : core->senders()) buffer.pop_back();
   }
 }
 
