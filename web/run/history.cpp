@@ -96,7 +96,9 @@ void History::read(const engine::TraceLog::Placed& placed) {
     case EventKind::kTakeOver: {
       const uint32_t woken = engine::woken_by(event);
       if (Lane* its = lane(woken)) change(*its, step, Look::kReady, event);
-      if (event.aux != 0 && wakes_.size() < kSpansMax) wakes_.push_back({step, event.aux, woken});
+      if (event.aux != 0 && wakes_.size() < kSpansMax) {
+        wakes_.push_back({step, event.aux, woken, event.kind != EventKind::kWake});
+      }
       break;
     }
     case EventKind::kYield:

@@ -40,6 +40,7 @@ struct Wake {
   uint64_t step = 0;
   uint32_t from = 0;
   uint32_t to = 0;
+  bool by_value = false;  // one went from one to the other over a channel
 };
 
 class History {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "engine/task/scheduler.h"
 #include "engine/world/hash.h"
 #include "sim/scenario/gallery.h"
 #include "sim/yaml/problem.h"
@@ -14,6 +15,7 @@ namespace {
 /// Close together at first; the timeline spreads them as memory demands.
 constexpr uint64_t kSnapshotSpacing = 8;
 constexpr uint64_t kDiscoverSteps = 2'000;
+constexpr size_t kValueBytes = size_t{4} << 20;
 constexpr double kDiscoverBudgetMs = 60;
 
 engine::Policy policy_of(const Link& link, const sim::scenario::Scenario& scenario) {
@@ -23,6 +25,17 @@ engine::Policy policy_of(const Link& link, const sim::scenario::Scenario& scenar
 double now_ms() {
   const auto since = std::chrono::steady_clock::now().time_since_epoch();
   return std::chrono::duration<double, std::milli>(since).count();
+}
+
+/// Of the goroutines that have ended since event `first`.
+void learn_last_names(const engine::World& world, uint64_t first, engine::EventNames& names) {
+  const engine::TraceLog& log = world.trace();
+  log.for_each(first, world.state().events(), [&](const engine::TraceLog::Placed& placed) {
+    if (placed.event.kind != engine::EventKind::kTaskEnd) return true;
+    const std::string name(log.values().of(placed.number).given);
+    if (!name.empty()) names.learn_ended(placed.event.subject, name);
+    return true;
+  });
 }
 
 }  // namespace
@@ -73,6 +86,7 @@ std::unique_ptr<Session> Session::open(const Link& link, std::string& problem, s
   engine::WorldOptions world;
   if (arena_bytes > 0) world.arena = {.reserve_bytes = arena_bytes, .limit_bytes = arena_bytes / 2};
   session->run_ = sim::scenario::start(session->spec_, world);
+  session->run_->world().trace().values() = engine::ValueLog(kValueBytes);
   session->timeline_ = std::make_unique<engine::Timeline>(
       *session->run_, engine::TimelineOptions{.spacing = kSnapshotSpacing});
   if (!link.inputs.empty()) session->timeline_->schedule(link.inputs);
@@ -122,7 +136,27 @@ void Session::moved() {
   if (has_cluster()) cluster_.catch_up(run_->world());
   if (moves_ == 1) stories_.at(history_branch_).look(*run_, names());
   history_.catch_up(run_->world().trace());
+  recall_last_life();
   if (at_end()) verdict_ = sim::scenario::judge(spec_.scenario, *run_);
+}
+
+void Session::recall_last_life() {
+  is_lifeless_ = false;
+  for (const engine::Process& process : state().scheduler->processes()) {
+    if (process.running()) return;
+  }
+  const uint64_t here = position();
+  const Lane* last = nullptr;
+  for (const Lane& lane : history_.lanes()) {
+    if (lane.ended <= here && (last == nullptr || lane.ended > last->ended)) last = &lane;
+  }
+  if (last == nullptr || last->ended == 0) return;
+  is_lifeless_ = true;
+  if (last_life_.branch == history_branch_ && last_life_.ended_at == last->ended) return;
+  timeline_->seek(last->ended - 1);
+  last_life_ = {history_branch_, last->ended, last->process, engine::look(world()),
+                sim::node::look_at_models(world())};
+  timeline_->seek(here);
 }
 
 bool Session::step() {
@@ -134,6 +168,7 @@ bool Session::step() {
   engine::EventNames& names = names_[history_branch_];
   // What lives only for a few steps is named as well, however fast it all goes by.
   if (position() > history_.steps()) {
+    if (names.has_missed(world())) learn_last_names(world(), history_.events(), names);
     const uint64_t before = history_.created();
     history_.catch_up(run_->world().trace());
     if (history_.created() != before || names.has_missed(run_->world())) {

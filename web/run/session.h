@@ -19,6 +19,7 @@
 #include "engine/view/view.h"
 #include "sim/k8s/view/cluster_view.h"
 #include "sim/net/net_view.h"
+#include "sim/node/model_view.h"
 #include "sim/scenario/session.h"
 #include "sim/scenario/story.h"
 #include "web/run/capture.h"
@@ -55,6 +56,20 @@ class Session {
   /// All goroutines and objects as they are at position(). Made when it is first asked for; expires
   /// with the next move.
   [[nodiscard]] const engine::WorldView& view() const;
+  /// The world one step before its last process ended.
+  struct LastLife {
+    uint32_t branch = 0;
+    uint64_t ended_at = 0;  // the step
+    uint32_t process = 0;
+    engine::WorldView view;
+    std::vector<sim::node::ModelView> models;
+  };
+  /// Null while any process runs.
+  [[nodiscard]] const LastLife* last_life() const { return is_lifeless_ ? &last_life_ : nullptr; }
+  /// As view(), but goroutines and objects do not vanish with the last process.
+  [[nodiscard]] const engine::WorldView& living_view() const {
+    return is_lifeless_ ? last_life_.view : view();
+  }
   [[nodiscard]] const engine::EventNames& names() const { return names_.at(history_branch_); }
   /// Names as they were learnt on another branch.
   [[nodiscard]] const engine::EventNames& names(uint32_t branch) const;
@@ -129,6 +144,7 @@ class Session {
   [[nodiscard]] const engine::WorldState& state() const { return run_->world().state(); }
   void moved();
   void learn_machines();
+  void recall_last_life();
   /// The timeline may have left `branch` at `from`: what is known of it until there holds here,
   /// too.
   void follow_fork(uint32_t branch, const engine::TraceLog::Place& from);
@@ -153,6 +169,8 @@ class Session {
   mutable Conversations conversations_;   // as far as somebody has asked
   mutable Measures measures_;             // so, too
   sim::k8s::view::ClusterView cluster_;
+  LastLife last_life_;
+  bool is_lifeless_ = false;
   bool has_network_ = false;
   uint32_t history_branch_ = 0;
   uint64_t moves_ = 0;
