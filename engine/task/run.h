@@ -56,6 +56,8 @@ class Run {
   [[nodiscard]] RunEnd end() const;
   /// No step begins after this instant.
   [[nodiscard]] Instant until() const { return until_; }
+  /// The world does not know that instant, so its history stays the same.
+  void set_until(Instant until) { until_ = until; }
   [[nodiscard]] uint64_t steps() const { return world_.state().step; }
   [[nodiscard]] Instant now() const { return world_.state().now; }
   /// The virtual time of the next step, or kEndOfTime if nothing is left.

@@ -150,6 +150,30 @@ bool Timeline::intervene(const std::string& text) {
   return found;
 }
 
+void Timeline::try_out(const std::string& text, const std::function<bool()>& goes_on,
+                       const std::function<void()>& look) {
+  const uint32_t branch = active_;
+  const uint64_t from = position();
+  const Instant until = run_.until();
+  fork(text);
+  run_.set_until(kEndOfTime);
+  run_.apply(text, run_.now());
+  while (goes_on() && run_.step()) {
+  }
+  look();
+  run_.set_until(until);
+  switch_to(branch, from);
+  branches_.pop_back();
+}
+
+void Timeline::prolong(Instant until) {
+  ENGINE_CHECK(until >= run_.until());
+  run_.set_until(until);
+  for (Branch& branch : branches_) {
+    if (branch.end == RunEnd::kUntil) branch.end = RunEnd::kNotYet;
+  }
+}
+
 // Moves the inputs of steps after `step` to those that `branch` awaits, which stay ordered.
 void Timeline::await_inputs_after(uint64_t step, std::vector<Input>& inputs, Branch& branch) {
   const auto later = std::find_if(inputs.begin(), inputs.end(),

@@ -60,6 +60,12 @@ class Timeline {
   /// it forks a new one, which keeps the later inputs of the old by their instants. False: no
   /// target.
   bool intervene(const std::string& text);
+  /// Applies an input and runs on while `goes_on` says so, also past the time at which the run
+  /// ends; then all is as it was before. `look` sees the world where that has led.
+  void try_out(const std::string& text, const std::function<bool()>& goes_on,
+               const std::function<void()>& look);
+  /// Lets the run end at a later time, on all branches.
+  void prolong(Instant until);
   /// Inputs to come, laid down before the run begins (from a saved run, or by their times).
   void schedule(std::vector<Input> inputs);
   /// Tells the active branch's history anew with `inputs` instead of all_inputs(): a branch forks

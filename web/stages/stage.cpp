@@ -61,6 +61,7 @@ void Scene::select(Selection what, std::string panel) const {
 
 std::string_view name_for(const Session& session) {
   if (!session.origin().stage.empty()) return session.origin().stage;
+  if (!session.scenario().stage.empty()) return session.scenario().stage;
   if (session.has_cluster()) return "cluster";
   return session.has_network() ? "messages" : "lanes";
 }
