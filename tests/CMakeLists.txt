@@ -228,9 +228,10 @@ orrery_test(released bash "${CMAKE_CURRENT_SOURCE_DIR}/released/check.sh" "${bui
   "${CMAKE_CURRENT_SOURCE_DIR}/released")
 
 # The page in Debian's Chromium, and the same app in a window of its own under a virtual screen.
-foreach(script playground workspace gallery measures soak desktop offline)
+foreach(script playground workspace people links gallery measures soak desktop offline)
   orrery_test(browser.${script} node --test "${CMAKE_CURRENT_SOURCE_DIR}/browser/${script}_test.mjs")
 endforeach()
 set_tests_properties(browser.soak PROPERTIES TIMEOUT 4200)
-set_tests_properties(browser.playground browser.workspace browser.gallery browser.measures browser.soak browser.desktop
+set_tests_properties(browser.playground browser.workspace browser.people browser.links browser.gallery
+  browser.measures browser.soak browser.desktop
   cross_build.hash PROPERTIES RUN_SERIAL TRUE)

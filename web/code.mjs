@@ -3,7 +3,7 @@
 // The letters of the text area are see-through. Under it lie the same lines in colours, in the same font.
 
 const PARTS = new RegExp([
-  /(?<comment>(?<=^|\s)#.*)/, /(?<string>"(?:[^"\\]|\\.)*"?|'[^']*'?)/, /(?<key>[\w./-]+)(?=\s*:(?:\s|$))/,
+  /(?<comment>(?<=^|\s)#.*)/, /(?<string>"(?:[^"\\]|\\.)*"?|'[^']*'?)/, /(?<=^[\s-]*|[{,]\s*)(?<key>[\w./-]+)(?=\s*:(?:\s|$))/,
   /(?<word>\b(?:true|false|null)\b)/, /(?<sign>[{}[\],])/,
 ].map(part => part.source).join('|'), 'g');
 const SHOWN = 9;

@@ -78,8 +78,13 @@ export class MirrorView {
   }
 
   // Arrows move through a menu and through the gallery; Escape leaves. True if the key was taken.
-  takeKey({key, target, altKey, metaKey}) {
+  takeKey({key, target, altKey, metaKey, shiftKey}) {
     if (altKey || metaKey) return false;
+    // The canvas lies behind the mirror; from it, Tab would leave the page.
+    if (key === 'Tab' && target === this.canvas && !shiftKey) {
+      (this.elements.get('menu') ?? this.root).querySelector('button')?.focus();
+      return true;
+    }
     if (key === 'Escape' && this.root.contains(target)) {
       const close = this.elements.get('menu.close') ?? this.elements.get('door.close');
       if (close) close.click();

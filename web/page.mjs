@@ -17,10 +17,12 @@ const STORED_MOST = 8;  // runs that are too long for an address
 const isEmbedded = new URLSearchParams(location.search).has('embed');
 const home = location.origin + location.pathname;
 
+const [CODE, PROMPT] = [1, 2];  // of ui::Editor
 const LINE_PER_EM = 1.21;  // of Inter; the program's sizes are heights of lines
 
 let program = null;
 let editing = null;  // the id of the field that one of the editors lies over
+let isPrompt = false;
 
 function call(name, types = [], values = [], result = null) {
   return program?.ccall(name, result, types, values);
@@ -104,6 +106,7 @@ let film = null;
 const host = {
   publish: json => {
     mirror.apply(JSON.parse(json));
+    if (editing && !mirror.elements.has(editing)) stopEditing();
     const title = mirror.elements.get('title')?.textContent ?? 'Orrery';
     document.title = title === 'Orrery' ? title : `${title} · Orrery`;
   },
@@ -157,8 +160,10 @@ const host = {
   },
   prefersDark: () => darkPreference.matches,
   reducesMotion: () => stillPreference.matches,
-  edit: (id, label, {x, y, width, height, zoom, letters}, value, hasLines) => {
-    stopEditing();
+  edit: (id, label, {x, y, width, height, zoom, letters}, value, kind) => {
+    if (editing !== id) stopEditing();
+    const hasLines = kind === CODE;
+    isPrompt = kind === PROMPT;
     editing = id;
     Object.assign((hasLines ? code.root : line).style, {left: `${x * zoom}px`, top: `${y * zoom}px`, width: `${width}px`, height: `${height}px`, scale: zoom});
     if (hasLines) return code.open(label, value);
@@ -168,7 +173,7 @@ const host = {
     line.value = value;
     line.hidden = false;
     line.focus();
-    line.select();
+    if (!isPrompt) line.select();
   },
   advise: (id, advice) => {
     if (id === editing) code.advise(JSON.parse(advice));
@@ -213,11 +218,17 @@ for (const each of [line, code.area]) {
 }
 line.addEventListener('keydown', event => {
   if (event.isComposing) return;
-  if (['ArrowUp', 'ArrowDown', 'Enter', 'Escape'].includes(event.key)) {
+  if (isPrompt && event.key === 'Enter') {
+    post(editing, 'enter', line.value);
+    line.value = '';
+    return;
+  }
+  // From an empty prompt, Tab leads on as everywhere.
+  const completes = isPrompt && event.key === 'Tab' && !event.shiftKey && line.value !== '';
+  if (completes || ['ArrowUp', 'ArrowDown', 'Enter', 'Escape'].includes(event.key)) {
     event.preventDefault();
     post(editing, 'key', event.key);
   }
-  if (event.key === 'ArrowRight' && line.selectionStart === line.value.length) post(editing, 'key', 'Complete');
   if (event.key === 'Enter') post(editing, 'set', line.value);
   if (event.key === 'Enter' || event.key === 'Escape') stopEditing();
   event.stopPropagation();

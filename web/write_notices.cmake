@@ -3,7 +3,6 @@
 set(parts
   "Dear ImGui=imgui/imgui/LICENSE.txt"
   "ImPlot=imgui/implot/LICENSE"
-  "imgui-command-palette=imgui/command_palette/LICENSE"
   "SDL=sdl2/LICENSE.txt"
   "zlib=zlib/LICENSE"
   "LZMA SDK=lzma/LICENSE.txt"

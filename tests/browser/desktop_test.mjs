@@ -33,7 +33,7 @@ for (const scale of [1, 2]) {
     const picture = join(output, `desktop-${scale}.ppm`);
     const mirror = join(output, `desktop-${scale}.json`);
     const run = onScreen('go/mutex', '--seed', '7', '--step', '5', '--size', '900x560', '--scale', String(scale),
-      '--screenshot', picture, '--mirror', mirror);
+      '--click', 'door.setup', '--screenshot', picture, '--mirror', mirror);
     assert.equal(run.status, 0, run.stderr);
     const {width, height, colours} = readPpm(picture);
     assert.deepEqual([width, height], [900 * scale, 560 * scale]);

@@ -1,14 +1,13 @@
-// tests/browser/gallery_test.mjs: every scenario of the gallery in the page: it runs to its end with the
-// history that the command line has, and goes back to its start.
+// tests/browser/gallery_test.mjs: every scenario of the gallery in the page: its story is followed on each size of
+// screen with the button in sight and in one place, to the end that the command line has, and back to its start.
 
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {tmpdir} from 'node:os';
 import {dirname, join, resolve} from 'node:path';
-import {after, before, test} from 'node:test';
 import {fileURLToPath} from 'node:url';
 
-import {startBrowser} from './harness.mjs';
+import {SCREENS, pageTests} from './harness.mjs';
 
 const builds = process.env.ORRERY_BUILDS ?? join(resolve(dirname(fileURLToPath(import.meta.url)), '../..'), 'build');
 
@@ -22,30 +21,37 @@ function orrery(...words) {
   }
 }
 
-let browser;
-let playground;
-before(async () => {
-  browser = await startBrowser();
-  playground = await browser.open('s=go/mutex');
-});
-after(() => browser?.stop());
+const {pageTest} = pageTests();
+const hasEnded = async p => !['At the start', 'Paused'].includes(await p.text('outcome'));
 
-for (const {name} of JSON.parse(orrery('list', '--json'))) {
-  test(name, {timeout: 120_000}, async () => {
-    const p = playground;
-    await p.page.evaluate(link => { location.hash = link; }, `s=${name}`);
-    await p.page.waitForFunction(() => document.querySelector('#mirror [data-id="position"]').dataset.value === '0');
-    await p.settled();
-    const atStart = await p.text('history.hash');
-    await p.key('End');
-    await p.page.waitForFunction(() => /^(Finished|.*failed|Stopped.*)$/.test(document.querySelector('#mirror [data-id="outcome"]').textContent),
-      null, {timeout: 100_000});
-    await p.settled();
-    const [, hash, steps] = /hash=(\w+) steps=(\d+)/.exec(orrery('run', name));
-    assert.equal(await p.text('history.hash'), `Hash of history ${hash}`);
-    assert.equal(await p.step(), Number(steps));
-    await p.key('Home');
-    assert.equal(await p.text('history.hash'), atStart);
-    assert.deepEqual(p.problems, []);
-  });
+async function walk(p, name) {
+  await p.page.evaluate(link => { location.hash = link; }, `s=${name}`);
+  await p.page.waitForFunction(() => location.hash.includes('&step='), null, {timeout: 100_000});
+  await p.settled();
+  assert.equal(await p.page.locator('#mirror [data-value="empty"]').count(), 0, `${name} opens on nothing empty`);
+  assert.ok(await p.page.locator('#mirror [data-id^="stage."][data-at]').count() > 0, `${name} has something to touch`);
+  const atStart = await p.text('history.hash');
+  const button = await p.place('story.next');
+  for (let presses = 0; !await hasEnded(p); presses++) {
+    assert.ok(presses < 20, `the story of ${name} ends`);
+    const before = await p.step();
+    await p.click('story.next');
+    assert.ok(await p.step() > before, `${name} goes on from step ${before}`);
+    assert.deepEqual(await p.place('story.next'), button, name);
+    assert.equal(await p.node('story').locator('[data-id^="story.answer"]:not([data-at])').count(), 0, `the answers of ${name} are in sight`);
+  }
+  const [, hash, steps] = /hash=(\w+) steps=(\d+)/.exec(orrery('run', name));
+  assert.equal(await p.text('history.hash'), `Hash of history ${hash}`);
+  assert.equal(await p.step(), Number(steps));
+  await p.key('Home');
+  assert.equal(await p.text('history.hash'), atStart);
+}
+
+const names = JSON.parse(orrery('list', '--json')).map(({name}) => name);
+for (const group of new Set(names.map(name => name.split('/')[0]))) {
+  for (const [size, screen] of Object.entries(SCREENS)) {
+    pageTest(`the stories of ${group}, ${size}`, 's=go/mutex', {...screen, scale: 0.25}, async p => {
+      for (const name of names.filter(each => each.startsWith(`${group}/`))) await walk(p, name);
+    });
+  }
 }

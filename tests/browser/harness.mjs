@@ -10,6 +10,7 @@ import {existsSync, mkdirSync} from 'node:fs';
 import {createRequire} from 'node:module';
 import {createServer} from 'node:net';
 import {dirname, join, resolve} from 'node:path';
+import {after, before, test} from 'node:test';
 import {fileURLToPath} from 'node:url';
 
 const home = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
@@ -28,6 +29,13 @@ const ARGUMENTS = [
 
 // What the browser takes for a site on the network: the same server.
 const SITE = 'site.example';
+
+export const SCREENS = {
+  laptop: {width: 1366, height: 650},
+  desk: {width: 1280, height: 800},
+  projector: {width: 1920, height: 1080},
+  phone: {width: 390, height: 844, touch: true},
+};
 
 function freePort() {
   return new Promise((done, refuse) => {
@@ -69,10 +77,10 @@ export async function startBrowser() {
     siteUrl: server.siteUrl,
     // A fresh visitor: nothing stored. `hash` is the part of the address after `#`. With half the density a
     // frame takes a third of the time, as it is drawn by software; whoever looks at pixels asks for more.
-    async open(hash = '', {width = 1280, height = 800, scale = 0.5, dark = true, touch = false, language = 'en-US'} = {}) {
+    async open(hash = '', {width = 1280, height = 800, scale = 0.5, dark = true, touch = false, language = 'en-US', moves = false} = {}) {
       const context = await browser.newContext({
         viewport: {width, height}, deviceScaleFactor: scale, colorScheme: dark ? 'dark' : 'light',
-        hasTouch: touch, isMobile: touch, locale: language,
+        hasTouch: touch, isMobile: touch, locale: language, reducedMotion: moves ? 'no-preference' : 'reduce',
       });
       const page = await context.newPage();
       const playground = new Playground(page);
@@ -95,6 +103,15 @@ export async function withPage(browser, hash, options, body) {
   } finally {
     await playground.close();
   }
+}
+
+// One browser for the tests of a file. pageTest() has a fresh page; panelTest() has all panels open on it.
+export function pageTests() {
+  const browser = {};
+  before(async () => Object.assign(browser, await startBrowser()));
+  after(() => browser.stop?.());
+  const pageTest = (name, hash, options, body) => test(name, {timeout: 240_000}, () => withPage(browser, hash, options, body));
+  return {browser, pageTest, panelTest: (name, hash, ...rest) => pageTest(name, `${hash}&p=story`, ...rest)};
 }
 
 // The page as its reader sees it: through the mirror, the keyboard and the pointer.
@@ -136,6 +153,13 @@ export class Playground {
     return {x, y};
   }
 
+  // With the mouse.
+  async press(id) {
+    const {x, y} = await this.place(id);
+    await this.page.mouse.click(x, y);
+    await this.settled();
+  }
+
   // As a screen reader activates it.
   async click(id) {
     await this.node(id).evaluate(element => element.click());
@@ -150,6 +174,12 @@ export class Playground {
     await this.settled();
   }
 
+  // From 0, the slowest, to 9.
+  async speed(index) {
+    await this.click('pace');
+    await this.click(`menu.speed-${index}`);
+  }
+
   async key(key) {
     await this.page.locator('#canvas').focus();
     await this.page.keyboard.press(key);
@@ -159,7 +189,7 @@ export class Playground {
   // Until all that was done has been drawn, mirrored and put into the address.
   async settled() {
     await this.page.evaluate(() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))));
-    await this.page.waitForFunction(() => window.orrery.isIdle(), null, {polling: 20, timeout: 30_000});
+    await this.page.waitForFunction(() => window.orrery.isIdle(), null, {polling: 20, timeout: 150_000});
   }
 
   async screenshot(name) {

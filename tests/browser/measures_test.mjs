@@ -50,6 +50,19 @@ test('the time until it can be used, with nothing cached', async () => {
   await p.close();
 });
 
+test('the time from a click in the gallery until a cluster runs', async () => {
+  const p = await browser.open('', {scale: 1});
+  for (const name of ['self-healing', 'rolling-update', 'high-availability', 'scale']) {
+    const since = performance.now();
+    await p.node(`gallery.k8s/${name}`).evaluate(card => card.click());
+    await p.page.waitForFunction(() => document.querySelector('[data-id="stage.title"]'));
+    say(`until k8s/${name} runs: ${((performance.now() - since) / 1000).toFixed(2)} s`);
+    assert.ok(await p.step() > 0);
+    await p.click('home');
+  }
+  await p.close();
+});
+
 const percentile = (values, part) => [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) * part)];
 
 async function frames(p, ms) {
@@ -58,7 +71,7 @@ async function frames(p, ms) {
   return p.page.evaluate(() => [...window.orrery.frameMs]);
 }
 
-// Where the slider stands, and how many steps a second that is.
+// Which speed is chosen, and how many steps a second that is.
 const [SLOW, FAST] = [[6, '100'], [7, '1,000']];
 for (const [name, link, least, [speed, steps]] of [
   ['200 nodes and thousands of goroutines', 's=k8s/scale&k.NODES=200&k.PODS=400&step=60000', 2000, SLOW],
@@ -70,9 +83,11 @@ for (const [name, link, least, [speed, steps]] of [
   test(`frames while playing ${name}`, {timeout: 180_000}, async () => {
     const p = await browser.open(link, {scale: 1});
     if (link.startsWith('s=k8s/')) await p.key('v');  // by steps, not by time
-    await p.set('speed', speed);
+    await p.speed(speed);
     await p.node('play').evaluate(button => button.click());
     const playing = await frames(p, 4000);
+    await p.click('step');
+    await p.click('door.more');
     const goroutines = Number(/alive ([\d,]+)/.exec(await p.text('charts.goroutines'))[1].replaceAll(',', ''));
     assert.ok(goroutines >= least, `${goroutines} goroutines`);
     say(`frames of ${name} (${goroutines} goroutines), ${steps} steps a second: median ${percentile(playing, 0.5)?.toFixed(1)} ms, ` +

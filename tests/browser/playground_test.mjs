@@ -4,30 +4,16 @@
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {after, before, test} from 'node:test';
+import {test} from 'node:test';
 
-import {pageFolder, startBrowser, withPage} from './harness.mjs';
+import {pageFolder, pageTests} from './harness.mjs';
 
-let browser;
-before(async () => {
-  browser = await startBrowser();
-});
-after(() => browser?.stop());
+const {browser, pageTest, panelTest} = pageTests();
 
-function pageTest(name, hash, options, body) {
-  test(name, {timeout: 90_000}, () => withPage(browser, hash, options, body));
-}
-
-// The layout's fixed parts, in CSS pixels: the bar below is 100 high, the scrubber's line 25 into it.
-const SCRUBBER_MARGIN = 27.5;
-const scrubberY = height => height - 75;
-// In the middle of the only link of a map of two machines, at 1280 by 800.
-const LINK = [600, 230];
-
-pageTest('the mirror comes first, and names what is shown', 's=go/mutex', {}, async p => {
+panelTest('the mirror comes first, and names what is shown', 's=go/mutex', {}, async p => {
   assert.equal(await p.page.evaluate(() => document.querySelector('main, canvas').id), 'mirror');
   assert.equal(await p.page.locator('html').getAttribute('lang'), 'en');
-  assert.equal(await p.text('title'), 'Orrery');
+  assert.equal(await p.text('title'), 'Many goroutines, one counter');
   for (const region of ['story', 'setup', 'branches', 'lanes', 'goroutines', 'channels', 'locks', 'output', 'events', 'transport']) {
     assert.equal(await p.node(region).count(), 1, `region ${region}`);
   }
@@ -36,7 +22,7 @@ pageTest('the mirror comes first, and names what is shown', 's=go/mutex', {}, as
   assert.deepEqual(unnamed, []);
 });
 
-pageTest('stepping through the mirror moves the world, and back again', 's=go/waitgroup', {}, async p => {
+panelTest('stepping through the mirror moves the world, and back again', 's=go/waitgroup', {}, async p => {
   assert.equal(await p.step(), 0);
   const before = await p.text('goroutines.table');
   await p.click('step');
@@ -69,30 +55,26 @@ pageTest('ten quick presses are ten steps', 's=go/mutex', {}, async p => {
 });
 
 pageTest('dragging along the scrubber seeks', 's=go/mutex', {}, async p => {
-  const {width, height} = p.page.viewportSize();
-  const end = Number(await p.node('scrubber').getAttribute('max'));
-  assert.ok(end > 5);
-  const x = step => SCRUBBER_MARGIN + (width - 2 * SCRUBBER_MARGIN) * step / end;
-  await p.page.mouse.move(x(0), scrubberY(height));
+  const {x, y} = await p.place('scrubber');
+  await p.page.mouse.move(x - 300, y);
   await p.page.mouse.down();
-  for (let step = 0; step <= 5; step += 0.5) await p.page.mouse.move(x(step), scrubberY(height));
+  await p.page.mouse.move(x, y, {steps: 8});
   await p.page.mouse.up();
   await p.settled();
-  assert.equal(await p.step(), 5);
+  assert.equal(await p.step(), 6);
   await p.set('scrubber', 2);
   assert.equal(await p.step(), 2);
 });
 
-pageTest('a click on the play button plays to the end, where the output is', 's=go/mutex', {}, async p => {
-  await p.set('speed', 9);
-  const {width, height} = p.page.viewportSize();
-  await p.page.mouse.click(width / 2, height - 31);
+panelTest('a click on the play button plays to the end, where the output is', 's=go/mutex', {}, async p => {
+  await p.speed(9);
+  await p.press('play');
   await p.page.waitForFunction(() => document.querySelector('[data-id="outcome"]')?.textContent === 'Finished');
   await p.settled();
   assert.match(await p.text('output.text'), /^Counter: 10$/m);
 });
 
-pageTest('a deadlock ends with the report that Go prints', 's=go/deadlock', {}, async p => {
+panelTest('a deadlock ends with the report that Go prints', 's=go/deadlock', {}, async p => {
   await p.key('End');
   const report = await p.text('output.text');
   assert.match(report, /fatal error: all goroutines are asleep - deadlock!/);
@@ -111,7 +93,7 @@ pageTest('the theme can be switched, and is remembered', 's=go/mutex', {dark: tr
   assert.equal(await theme(), 'light');
 });
 
-pageTest('another seed makes another run under the random policy', 's=go/mutex&policy=random', {}, async p => {
+panelTest('another seed makes another run under the random policy', 's=go/mutex&policy=random', {}, async p => {
   const lanes = async () => {
     await p.key('End');
     return p.page.evaluate(() => document.querySelector('[data-id="events"]').textContent);
@@ -126,8 +108,8 @@ pageTest('another seed makes another run under the random policy', 's=go/mutex&p
   assert.match(await p.page.locator('#mirror').textContent(), /A seed is a whole number/);
 });
 
-pageTest('a seed is typed into a real text field', 's=go/mutex', {}, async p => {
-  await p.page.mouse.click(526, 26);
+pageTest('a seed is typed into a real text field', 's=go/mutex&door=setup', {}, async p => {
+  await p.press('seed');
   await p.page.locator('#editor').waitFor({state: 'visible'});
   await p.page.keyboard.type('42');
   await p.page.keyboard.press('Enter');
@@ -135,7 +117,7 @@ pageTest('a seed is typed into a real text field', 's=go/mutex', {}, async p => 
   assert.match(p.page.url(), /seed=42/);
 });
 
-pageTest('a knob starts the run afresh', 's=go/mutex&step=4', {}, async p => {
+panelTest('a knob starts the run afresh', 's=go/mutex&step=4', {}, async p => {
   await p.set('knob.GOROUTINES', '3');
   assert.equal(await p.step(), 0);
   await p.key('End');
@@ -144,7 +126,7 @@ pageTest('a knob starts the run afresh', 's=go/mutex&step=4', {}, async p => {
   assert.match(p.page.url(), /k\.GOROUTINES=3/);
 });
 
-pageTest('the address leads back to the very step', 's=go/mutex&seed=7&policy=random&step=9', {}, async p => {
+panelTest('the address leads back to the very step', 's=go/mutex&seed=7&policy=random&step=9', {}, async p => {
   assert.equal(await p.step(), 9);
   const events = await p.text('events');
   await p.click('step');
@@ -159,10 +141,10 @@ pageTest('the address leads back to the very step', 's=go/mutex&seed=7&policy=ra
 
 pageTest('a link that makes no sense is answered', 's=go/mutex&seed=many', {}, async p => {
   assert.match(await p.page.locator('#mirror').textContent(), /seed should be a whole number, not "many"/);
-  assert.equal(await p.step(), 0);
+  await p.place('gallery.tour');
 });
 
-pageTest('choosing who runs next in the past makes a branch, and the old one is kept', 's=go/mutex&step=3', {}, async p => {
+panelTest('choosing who runs next in the past makes a branch, and the old one is kept', 's=go/mutex&step=3', {}, async p => {
   const old = Number(await p.node('scrubber').getAttribute('max'));
   const button = p.page.locator('#mirror button[data-id^="run-next."]').last();
   await button.evaluate(element => element.click());
@@ -175,7 +157,7 @@ pageTest('choosing who runs next in the past makes a branch, and the old one is 
   assert.equal(await p.node('scrubber').getAttribute('max'), String(old));
 });
 
-pageTest('killing the process ends it', 's=go/waitgroup&step=3', {}, async p => {
+panelTest('killing the process ends it', 's=go/waitgroup&step=3', {}, async p => {
   await p.click('kill.1');
   assert.match(await p.text('goroutines'), /killed/);
 });
@@ -191,7 +173,7 @@ pageTest('all commands are found by typing', 's=go/mutex', {}, async p => {
   assert.equal(await p.page.locator('#editor').isVisible(), false);
 });
 
-pageTest('the wheel zooms the timeline', 's=go/mutex', {}, async p => {
+panelTest('the wheel zooms the timeline', 's=go/mutex', {}, async p => {
   assert.equal(await p.node('lanes.fit').isDisabled(), true);
   await p.page.mouse.move(600, 220);
   await p.page.mouse.wheel(0, -200);
@@ -215,7 +197,7 @@ async function stepToPacket(p) {
   return packets.first().textContent();
 }
 
-pageTest('a packet on its way is on the map of the network, and gone after a step back', 's=net/http-hello', {}, async p => {
+panelTest('a packet on its way is on the map of the network, and gone after a step back', 's=net/http-hello', {}, async p => {
   assert.match(await p.text('node.server'), /^server, 10\.0\.0\.1: runs hello-http/);
   assert.match(await p.text('link.server.client'), /^server \u2013 client: 5ms$/);
   const before = p.page.locator('#mirror [data-id^="packet."]:is(button)');
@@ -228,37 +210,34 @@ pageTest('a packet on its way is on the map of the network, and gone after a ste
   assert.doesNotMatch(await p.text('connections'), /SYN_SENT/);
 });
 
-pageTest('a click on a link opens its menu, where it is cut, and packets are dropped there', 's=net/http-hello', {}, async p => {
-  const clickLink = () => p.page.mouse.click(...LINK);
-  await clickLink();
-  await p.settled();
-  assert.match(await p.text('topology.menu'), /server \u2192 client: 5ms/);
-  await p.page.mouse.click(LINK[0] + 140, LINK[1] + 90);
-  await p.settled();
-  assert.equal(await p.node('topology.menu').count(), 0);
+panelTest('a click on a link opens its menu, where it is cut, and packets are dropped there', 's=net/http-hello', {}, async p => {
+  await p.press('link.server.client');
+  assert.match(await p.text('menu'), /server \u2192 client: 5ms/);
+  await p.press('menu.cut');
+  assert.equal(await p.node('menu').count(), 0);
   assert.match(await p.text('link.server.client'), /cut both ways$/);
   assert.match(await stepToPacket(p), /SYN: dropped at \d+.*: cut off$/);
   // Mended by the same menu, as a reader of the mirror does it; the SYN is sent again and arrives.
   await p.click('link.server.client');
-  await p.click('topology.mend');
+  await p.click('menu.mend');
   assert.match(await p.text('link.server.client'), /server \u2013 client: 5ms$/);
   await p.key('End');
   assert.match(await p.text('output.text'), /200 Hello, World!/);
 });
 
-pageTest('a machine that is crashed is down, until it is restarted', 's=net/http-hello', {}, async p => {
+panelTest('a machine that is crashed is down, until it is restarted', 's=net/http-hello', {}, async p => {
   await p.click('node.server');
-  await p.click('topology.crash');
+  await p.click('menu.crash');
   assert.match(await p.text('node.server'), /: down$/);
   await p.click('node.server');
-  await p.click('topology.restart');
+  await p.click('menu.restart');
   assert.match(await p.text('node.server'), /runs hello-http/);
   await p.click('node.client');
-  await p.click('topology.next');
+  await p.click('menu.next');
   assert.match(await p.text('events.list'), /client sends a packet/);
 });
 
-pageTest('the inspector tells what the bytes of a request and of a header mean', 's=net/http-hello', {}, async p => {
+panelTest('the inspector tells what the bytes of a request and of a header mean', 's=net/http-hello', {}, async p => {
   await p.key('End');
   const request = p.page.locator('#mirror [data-id^="segment."]:is(button)', {hasText: 'client: PSH ACK 0'}).first();
   await request.evaluate(element => element.click());
@@ -269,7 +248,7 @@ pageTest('the inspector tells what the bytes of a request and of a header mean',
   assert.match(bytes, /45 00: IPv4, header of 20 bytes/);
 });
 
-pageTest('each request is a bar in the waterfall, and none of them before it was sent', 's=net/http-hello', {}, async p => {
+panelTest('each request is a bar in the waterfall, and none of them before it was sent', 's=net/http-hello', {}, async p => {
   await p.key('End');
   const text = await p.text('waterfall');
   assert.match(text, /GET \/World: sent at \d+.*answered at .* with 200 OK, done at .* after 1\d/);
@@ -278,7 +257,7 @@ pageTest('each request is a bar in the waterfall, and none of them before it was
   assert.doesNotMatch(await p.text('waterfall'), /GET/);
 });
 
-pageTest('a run without machines has no panel of the network', 's=go/mutex', {}, async p => {
+panelTest('a run without machines has no panel of the network', 's=go/mutex', {}, async p => {
   for (const region of ['topology', 'connections', 'waterfall']) assert.equal(await p.node(region).count(), 0, region);
 });
 
@@ -292,7 +271,7 @@ pageTest('nothing is drawn while nothing happens', 's=go/mutex', {}, async p => 
 });
 
 for (const scenario of ['go/channel', 'go/deadlock', 'go/mutex', 'go/waitgroup', 'net/http-hello', 'net/packet-loss']) {
-  pageTest(`drawing every panel leaves the world's bytes unchanged (${scenario})`, `s=${scenario}&step=3`, {}, async p => {
+  panelTest(`drawing every panel leaves the world's bytes unchanged (${scenario})`, `s=${scenario}&step=3`, {}, async p => {
     await p.page.evaluate(() => window.orrery.checkFrame());
     await p.page.waitForFunction(() => window.orrery.checkResult() !== 'pending');
     assert.equal(await p.page.evaluate(() => window.orrery.checkResult()), 'unchanged');
@@ -319,7 +298,7 @@ pageTest('the canvas follows the window', 's=go/mutex', {scale: 1}, async p => {
 });
 
 // Panels, and what scrolls in them, get too small to be drawn at different heights.
-pageTest('a window that gets smaller than its panels need does no harm', 's=go/mutex', {}, async p => {
+panelTest('a window that gets smaller than its panels need does no harm', 's=go/mutex', {}, async p => {
   await p.key('End');
   for (const width of [1300, 400]) {
     for (let height = 340; height >= 200; height -= 10) {
@@ -332,19 +311,8 @@ pageTest('a window that gets smaller than its panels need does no harm', 's=go/m
   assert.equal(await p.text('outcome'), 'Finished');
 });
 
-// Plays as fast as it can until the mirror says it there.
-async function playUntil(p, id, words) {
-  await p.set('speed', 9);
-  await p.node('play').evaluate(button => button.click());
-  await p.page.waitForFunction(([where, source]) =>
-    new RegExp(source).test(document.querySelector(`#mirror [data-id="${where}"]`)?.textContent ?? ''),
-  [id, words.source]);
-  await p.click('play');
-}
-
-pageTest('a cluster shows its nodes and pods, and why they are as they are', 's=k8s/self-healing', {scale: 1}, async p => {
+panelTest('a cluster shows its nodes and pods, and why they are as they are', 's=k8s/self-healing', {scale: 1}, async p => {
   for (const region of ['cluster', 'objects', 'scheduling', 'why']) assert.equal(await p.node(region).count(), 1, `region ${region}`);
-  await playUntil(p, 'cluster.pods', /default\/web-\S+: Running on node-1/);
   assert.match(await p.text('cluster.nodes'), /node-1: Ready/);
   const pod = await p.page.evaluate(() => [...document.querySelectorAll('#mirror [data-id^="cluster.pod.default.web-"]')]
     .find(e => e.tagName === 'BUTTON' && e.textContent.includes('node-1')).dataset.id);
@@ -360,8 +328,7 @@ pageTest('a cluster shows its nodes and pods, and why they are as they are', 's=
   assert.equal(await p.text('object.name'), 'node-2');
 });
 
-pageTest('an edited manifest is applied, and kubectl answers', 's=k8s/self-healing', {}, async p => {
-  await playUntil(p, 'cluster.pods', /default\/web-\S+: Running/);
+panelTest('an edited manifest is applied, and kubectl answers', 's=k8s/self-healing', {}, async p => {
   await p.set('objects.kind', await p.page.evaluate(() => [...document.querySelectorAll('#mirror [data-id="objects.kind"] option')]
     .find(e => e.textContent.startsWith('Deployment')).textContent));
   await p.click('object/registry/apps/deployments/default/web');
@@ -388,10 +355,10 @@ pageTest('without a link, the first screen shows what there is, and a card opens
   await p.screenshot('home.png');
   await p.click('gallery.go/deadlock');
   assert.equal(await p.node('gallery').count(), 0);
-  assert.equal(await p.text('story.title'), 'Two locks in opposite order');
+  assert.equal(await p.text('title'), 'Two locks in opposite order');
   await p.key('h');
   assert.equal(await p.node('gallery').count(), 1);
-  await p.key('Escape');
+  await p.key('h');
   assert.equal(await p.node('gallery').count(), 0);
 });
 
@@ -411,7 +378,7 @@ pageTest('the story asks, and plays on until it happens', 's=go/deadlock', {}, a
   assert.match(await p.text('story.2'), /a cycle/);
 });
 
-pageTest('an edited scenario shows its mistakes, runs, and travels in the link', 's=go/mutex', {}, async p => {
+panelTest('an edited scenario shows its mistakes, runs, and travels in the link', 's=go/mutex', {}, async p => {
   const text = await p.node('scenario.text').inputValue();
   await p.set('scenario.text', text.replace('until: 10s', 'until: ten'));
   assert.match(await p.text('scenario.problems'), /Line \d+: .*expected a duration/);
@@ -423,7 +390,7 @@ pageTest('an edited scenario shows its mistakes, runs, and travels in the link',
   assert.match(await p.text('output.text'), /^Counter: 4$/m);
   const step = await p.step();
   const other = await browser.open(new URL(p.page.url()).hash.slice(1));
-  assert.equal(await other.text('story.title'), 'My own counter');
+  assert.equal(await other.text('title'), 'My own counter');
   assert.equal(await other.step(), step);
   assert.equal(await other.text('history.hash'), await p.text('history.hash'));
   await other.close();
@@ -435,7 +402,7 @@ pageTest('typing into a scenario offers what fits', 's=go/mutex', {width: 1600, 
   await p.settled();
   await p.page.keyboard.press('Enter');
   await p.settled();
-  await p.page.mouse.click(800, 300);
+  await p.press('scenario.text');
   await p.page.locator('#code textarea').waitFor({state: 'visible'});
   await p.page.keyboard.press('Control+End');
   await p.page.keyboard.type('pol');
@@ -451,30 +418,7 @@ pageTest('typing into a scenario offers what fits', 's=go/mutex', {width: 1600, 
   await p.screenshot('editor.png');
 });
 
-pageTest('the tour can be taken to its end', '', {scale: 1}, async p => {
-  await p.click('gallery.tour');
-  const title = () => p.text('tour.title');
-  assert.equal(await title(), 'Time runs to the right');
-  await p.click('tour.next');
-  for (let i = 0; i < 3; i++) await p.key('.');
-  await p.settled();
-  assert.equal(await title(), 'Go back');
-  await p.screenshot('tour.png');
-  await p.key(',');
-  await p.settled();
-  assert.equal(await title(), 'The story');
-  await p.key('Enter');
-  // What comes next in this story is the end of the run, and so does what the tour asks for then.
-  await p.page.waitForFunction(() => document.querySelector('[data-id="tour.title"]').textContent === 'Now change the past');
-  await p.set('scrubber', 3);
-  await p.click('kill.1');
-  await p.settled();
-  assert.equal(await title(), 'Show it to somebody');
-  await p.click('tour.next');
-  assert.equal(await p.node('tour').count(), 0);
-});
-
-pageTest('an event is found by its words, forward and back', 's=go/mutex', {}, async p => {
+panelTest('an event is found by its words, forward and back', 's=go/mutex', {}, async p => {
   await p.set('events.search', 'adder-3 ends');
   await p.click('events.next');
   await p.settled();
@@ -490,14 +434,13 @@ pageTest('an event is found by its words, forward and back', 's=go/mutex', {}, a
   assert.equal(await p.step(), before);
 });
 
-pageTest('a machine has a console', 's=k8s/self-healing', {}, async p => {
-  await playUntil(p, 'cluster.pods', /default\/web-\S+: Running/);
+pageTest('a machine has a console', 's=k8s/self-healing&door=console', {}, async p => {
   await p.set('console.line', 'kubectl get nodes');
   await p.click('console.run');
   assert.match(await p.text('console.log'), /cp\$ kubectl get nodes\nNAME +STATUS[^]*node-1 +Ready/);
   await p.set('console.line', 'get nodes');
   await p.click('console.run');
-  assert.match(await p.text('console.log'), /cp\$ get nodes\nget: not found. There are kubectl/);
+  assert.match(await p.text('console.log'), /cp\$ get nodes\nget: not found. help says/);
 });
 
 pageTest('once loaded, the page opens without a network', 's=go/mutex', {}, async p => {
@@ -509,7 +452,7 @@ pageTest('once loaded, the page opens without a network', 's=go/mutex', {}, asyn
   });
   await p.page.context().setOffline(true);
   await p.visit(browser.siteUrl + '?offline#s=go/mutex');
-  assert.equal(await p.text('story.title'), 'Many goroutines, one counter');
+  assert.equal(await p.text('title'), 'Many goroutines, one counter');
   assert.match(await (await fetch(new URL('THIRD_PARTY_NOTICES.txt', browser.url))).text(), /==== Dear ImGui ====/);
 });
 

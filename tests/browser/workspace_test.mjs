@@ -4,19 +4,10 @@
 import assert from 'node:assert/strict';
 import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {after, before, test} from 'node:test';
 
-import {outputFolder, startBrowser, withPage} from './harness.mjs';
+import {outputFolder, pageTests} from './harness.mjs';
 
-let browser;
-before(async () => {
-  browser = await startBrowser();
-});
-after(() => browser?.stop());
-
-function pageTest(name, hash, options, body) {
-  test(name, {timeout: 90_000}, () => withPage(browser, hash, options, body));
-}
+const {browser, pageTest, panelTest} = pageTests();
 
 // By its name in the command palette.
 async function command(p, words) {
@@ -37,7 +28,7 @@ async function download(p, words) {
   return path;
 }
 
-pageTest('playing stops where an event says the words, and passes by when told to', 's=go/mutex', {}, async p => {
+panelTest('playing stops where an event says the words, and passes by when told to', 's=go/mutex', {}, async p => {
   await p.set('stops.words', 'adder-3 writes');
   await p.click('stops.add');
   await p.key('End');
@@ -58,7 +49,7 @@ pageTest('playing stops at an object of a cluster', 's=k8s/crash-loop&x=%22pod%2
   assert.match(await p.page.locator('#mirror').textContent(), /Stopped here: Pod \S+ is created/);
 });
 
-pageTest('a marked step is in the link, and leads back', 's=go/mutex&step=5', {}, async p => {
+panelTest('a marked step is in the link, and leads back', 's=go/mutex&step=5', {}, async p => {
   await p.key('b');
   await p.key('Home');
   await p.settled();
@@ -72,7 +63,7 @@ pageTest('a marked step is in the link, and leads back', 's=go/mutex&step=5', {}
 
 pageTest('at a pace of virtual time, a second takes a second', 's=go/waitgroup', {}, async p => {
   await p.key('v');
-  await p.set('speed', 6);
+  await p.speed(6);
   assert.match(await p.text('pace'), /real time/);
   const since = Date.now();
   await p.click('play');
@@ -80,9 +71,9 @@ pageTest('at a pace of virtual time, a second takes a second', 's=go/waitgroup',
   assert.ok(Date.now() - since > 1500, 'the run sleeps two seconds');
 });
 
-pageTest('what was done by hand can be moved, edited and undone', 's=net/http-hello&step=12', {}, async p => {
+panelTest('what was done by hand can be moved, edited and undone', 's=net/http-hello&step=12', {}, async p => {
   await p.click('node.server');
-  await p.click('topology.crash');
+  await p.click('menu.crash');
   assert.match(await p.text('node.server'), /down/);
   await p.set('input.0.at', '300ms');
   assert.doesNotMatch(await p.text('node.server'), /down/);
@@ -96,7 +87,7 @@ pageTest('what was done by hand can be moved, edited and undone', 's=net/http-he
   assert.match(await p.text('output.text'), /connections: 1/);
 });
 
-pageTest('a border between panels is dragged, and stays there after a reload', 's=go/mutex&step=6', {}, async p => {
+panelTest('a border between panels is dragged, and stays there after a reload', 's=go/mutex&step=6', {}, async p => {
   const before = await p.place('run-next.8');
   await p.page.mouse.move(914, 600);
   await p.page.mouse.down();
@@ -121,7 +112,7 @@ pageTest('a run is saved as a file, and opened again', 's=go/mutex&seed=5&policy
   const chosen = p.page.waitForEvent('filechooser');
   await command(p, 'from a file');
   await (await chosen).setFiles(path);
-  await p.page.waitForFunction(() => document.querySelector('[data-id="story.title"]').textContent === 'Many goroutines, one counter');
+  await p.page.waitForFunction(() => document.querySelector('[data-id="title"]').textContent === 'Many goroutines, one counter');
   await p.settled();
   await p.set('scrubber', 6);
   assert.equal(await p.text('history.hash'), hash);
@@ -135,7 +126,7 @@ pageTest('a scenario with mistakes is opened in the editor, where they are shown
   await (await chosen).setFiles(path);
   await p.node('scenario.problem.0').waitFor({state: 'attached'});
   assert.match(await p.text('scenario.problems'), /Line 2/);
-  assert.equal(await p.text('story.title'), 'Many goroutines, one counter');
+  assert.equal(await p.text('title'), 'Many goroutines, one counter');
 });
 
 pageTest('traces are saved for Perfetto and ShiViz', 's=net/http-hello&step=30', {}, async p => {
@@ -150,7 +141,7 @@ pageTest('the page is saved as a picture', 's=go/mutex&step=6', {}, async p => {
   assert.ok(bytes.length > 20_000, 'there is something on it');
 });
 
-pageTest('panels that were brought to the front are in the link', 's=go/mutex&step=6', {}, async p => {
+panelTest('panels that were brought to the front are in the link', 's=go/mutex&step=6', {}, async p => {
   await command(p, 'show: source');
   assert.match(p.page.url(), /&p=[^&]*source/);
   assert.match(await p.text('source'), /Line \d+: /);
@@ -159,11 +150,11 @@ pageTest('panels that were brought to the front are in the link', 's=go/mutex&st
 
 pageTest('a reader of Chinese is spoken to in Chinese, and may choose English', 's=go/mutex&step=6', {language: 'zh-CN'}, async p => {
   assert.equal(await p.page.locator('html').getAttribute('lang'), 'zh');
-  assert.match(await p.text('story.title'), /\p{Script=Han}/u);
+  assert.match(await p.text('title'), /\p{Script=Han}/u);
   await p.screenshot('mutex-chinese.png');
   await p.key('l');
   assert.equal(await p.page.locator('html').getAttribute('lang'), 'en');
-  assert.equal(await p.text('story.title'), 'Many goroutines, one counter');
+  assert.equal(await p.text('title'), 'Many goroutines, one counter');
 });
 
 const PHONE = {width: 390, height: 844, scale: 2, touch: true};

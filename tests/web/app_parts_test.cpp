@@ -92,9 +92,9 @@ TEST_CASE("What a page's own editor writes arrives in the field under it") {
   std::string edited;
   ui::TextHost host;
   host.edit = [&](std::string_view id, std::string_view label, const ui::Rect& rect,
-                  std::string_view value, bool has_lines) {
+                  std::string_view value, ui::Editor editor) {
     CHECK(rect.GetWidth() == 200);
-    CHECK_FALSE(has_lines);
+    CHECK(editor == ui::Editor::kLine);
     edited = std::string(id) + ": " + std::string(label) + ": " + std::string(value);
   };
   std::string words = "lock";

@@ -309,12 +309,11 @@ fetch_imgui() {
   echo "$IMGUI_BUNDLE_SHA256  $archive" | sha256sum --check
   tar --extract --file "$archive" --exclude '*/examples' --exclude '*/example' --exclude '*/docs' \
     "$top/imgui/imgui" "$top/implot/implot" \
-    "$top/ImGuiColorTextEdit/ImGuiColorTextEdit" "$top/imgui-command-palette/imgui-command-palette"
+    "$top/ImGuiColorTextEdit/ImGuiColorTextEdit"
   mv "$top/imgui/imgui" "$folder/imgui"
   mv "$top/implot/implot" "$folder/implot"
   mv "$top/ImGuiColorTextEdit/ImGuiColorTextEdit" "$folder/text_edit"
-  mv "$top/imgui-command-palette/imgui-command-palette" "$folder/command_palette"
-  for part in imgui/imgui.h implot/implot.h text_edit/TextEditor.h command_palette/imcmd_command_palette.h; do
+  for part in imgui/imgui.h implot/implot.h text_edit/TextEditor.h; do
     test -f "$folder/$part"
   done
 }

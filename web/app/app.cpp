@@ -6,6 +6,7 @@ std::string App::link() const {
   if (desk.gallery_open) return {};
   Link link = player.link();
   link.selection = selection;
+  if (experiments.beside() != nullptr) link.beside = link_text(experiments.beside()->link());
   if (desk.more_open) {
     link.panels = desk.in_front.empty() ? "story" : desk.in_front;
   } else {
@@ -31,20 +32,23 @@ void App::select(Selection what, std::string panel) {
   }
 }
 
-bool App::start(const Link& link) {
+std::unique_ptr<Session> App::start(Link link) {
   std::string problem;
-  Link at_start = link;
-  at_start.step = 0;  // the player goes there, in slices
-  auto opened = Session::open(at_start, problem);
+  link.step = 0;  // the player goes there, in slices
+  auto opened = Session::open(link, problem);
   if (opened == nullptr) {
     notices.say("This cannot be opened: " + problem, true);
-    return false;
+    return nullptr;
   }
   notices.forget_problems();
   if (link.identity && *link.identity != opened->scenario().identity) {
     notices.say("The scenario has changed since this link was made; the history may differ.", true);
   }
-  player.load(std::move(opened), link);
+  return opened;
+}
+
+std::unique_ptr<Session> App::watch(std::unique_ptr<Session> run, const Link& link) {
+  std::unique_ptr<Session> before = player.load(std::move(run), link);
   draft.begin(link);
   console.clear();
   desk.gallery_open = false;
@@ -52,11 +56,43 @@ bool App::start(const Link& link) {
   desk.lanes = {};
   desk.objects = {};
   select(link.selection);
-  return true;
+  return before;
+}
+
+void App::experiment(const Link& link) {
+  auto run = start(link);
+  if (run == nullptr) return;
+  // Of several knobs that are turned in a row, what was before the first counts.
+  const bool counts = player.was_watched() || experiments.beside() == nullptr;
+  auto before = watch(std::move(run), link);
+  if (counts) experiments.put_beside(std::move(before));
+  const Session& other = *experiments.beside();
+  const bool is_same =
+      what_differs(other, &session()).empty() && other.timeline().branches().size() == 1;
+  // Two worlds of thousands of machines are more than a page's memory holds.
+  constexpr size_t kMachinesMax = 300;
+  if (is_same || other.scenario().topology.nodes.size() > kMachinesMax)
+    experiments.put_beside(nullptr);
+}
+
+void App::open_beside(const Link& link) {
+  if (auto run = start(link)) experiments.put_beside(std::move(run));
+}
+
+void App::swap_worlds() {
+  const Link link = experiments.beside()->link();
+  experiments.put_beside(watch(experiments.take_beside(), link));
 }
 
 bool App::open(const Link& link) {
-  if (!start(link)) return false;
+  std::string problem;
+  const auto other = read_stored_link(link.beside, problem);
+  if (!other) notices.say("This link cannot be opened: " + problem, true);
+  auto run = other ? start(link) : nullptr;
+  if (run == nullptr) return false;
+  const bool was_watched = player.was_watched();
+  if (const auto before = watch(std::move(run), link); was_watched) experiments.remember(*before);
+  experiments.put_beside(other && !link.beside.empty() ? start(*other) : nullptr);
   desk.tour_step.reset();
   desk.door = link.door;
   desk.more_open = !link.panels.empty();
@@ -86,15 +122,17 @@ void App::open_file(const std::string& name, const std::string& text) {
     const auto link = read_run(name, text, problem);
     if (!link) {
       notices.say("This file cannot be opened: " + problem, true);
-    } else if (start(*link)) {
+    } else if (open(*link)) {
       notices.say("Opened " + name);
     }
     return;
   }
   draft.write(text);
   desk.show("editor");
-  if (draft.problems().empty()) return run_draft();
-  notices.say(name + " has mistakes; the editor shows them.", true);
+  if (!draft.problems().empty())
+    return notices.say(name + " has mistakes; the editor shows them.", true);
+  run_draft();
+  experiments.put_beside(nullptr);
 }
 
 void App::rerun(const std::function<void(Link&)>& change) {
@@ -102,7 +140,7 @@ void App::rerun(const std::function<void(Link&)>& change) {
   link.has_step = false;
   link.inputs.clear();
   change(link);
-  start(link);
+  experiment(link);
 }
 
 void App::run_draft() {
@@ -114,7 +152,7 @@ void App::run_draft() {
   link.seed = session().spec().seed;
   link.has_step = false;
   if (draft.is_own()) link.text = draft.text();
-  start(link);
+  experiment(link);
 }
 
 bool App::can_prolong() const {
@@ -122,10 +160,7 @@ bool App::can_prolong() const {
 }
 
 void App::prolong() {
-  Link link = player.link();
-  link.until = session().timeline().run().until() + 600 * engine::kSecond;
-  link.selection = selection;
-  start(link);
+  player.session_in_place().prolong(600 * engine::kSecond);
 }
 
 }  // namespace web

@@ -15,6 +15,7 @@
 #include "sim/k8s/view/object_reader.h"
 #include "web/app/console.h"
 #include "web/app/desk.h"
+#include "web/app/experiments.h"
 #include "web/app/player.h"
 #include "web/run/draft.h"
 #include "web/run/files.h"
@@ -43,6 +44,7 @@ class App {
   Selection selection;
   Desk desk;
   Console console{player, notices};
+  Experiments experiments;
   Draft draft;
   sim::k8s::view::ObjectReader object_reader;
   /// For the backend to take.
@@ -73,17 +75,25 @@ class App {
   /// A run file is run; a scenario goes into the editor if it has mistakes, and runs else.
   void open_file(const std::string& name, const std::string& text);
   /// Starts this run afresh with `change` made to it. What was done by hand belongs to the history
-  /// that it was done in.
+  /// that it was done in, which stays beside the new one.
   void rerun(const std::function<void(Link&)>& change);
   /// Starts the changed text. With mistakes in it, says so and changes nothing.
   void run_draft();
+  /// Puts that run beside the watched one.
+  void open_beside(const Link& link);
+  /// REQUIRES: a run is beside.
+  void swap_worlds();
   /// Whether the run has ended only because its time is up; prolong() gives it ten minutes more.
   [[nodiscard]] bool can_prolong() const;
   void prolong();
 
  private:
-  /// As open(), but what is open on the desk stays.
-  bool start(const Link& link);
+  /// At its start. Null and a notice on a mistake.
+  std::unique_ptr<Session> start(Link link);
+  /// Returns the run that was watched before.
+  std::unique_ptr<Session> watch(std::unique_ptr<Session> run, const Link& link);
+  /// Watches that run; the present one stays beside it.
+  void experiment(const Link& link);
 
   std::vector<Change> later_;
 };

@@ -1,4 +1,7 @@
 // web/app/console.h: commands at the machines' consoles, and their answers.
+//
+// A command is an input of the run, and its answer comes some steps later. One that only reads is
+// tried out instead: time and history stay as they are.
 
 #pragma once
 
@@ -9,8 +12,7 @@
 
 namespace web {
 
-/// A command that was run at a machine's console, and what it has said. It is an input of the run;
-/// its answer comes some steps later.
+/// A command that was run at a machine's console, and what it has said.
 struct Answer {
   std::string node;
   std::string command;   // "kubectl get pods"
@@ -27,8 +29,10 @@ class Console {
 
   /// The oldest first.
   [[nodiscard]] const std::deque<Answer>& answers() const { return answers_; }
-  /// Notes what was typed at a machine's console and answered by the page itself.
-  void keep_answer(Answer answer);
+  /// What was typed, the oldest first; it outlasts the run.
+  [[nodiscard]] const std::vector<std::string>& typed() const { return typed_; }
+  /// A line as it was typed: a command, an input of the run, `help` or `clear`.
+  void enter(const std::string& node, std::string line);
   /// Runs kubectl on the cluster's first machine, and goes on until it has answered.
   void ask_kubectl(const std::string& arguments, const std::string& input = {});
   /// Runs a command at a machine's console, and goes on until it has answered.
@@ -38,11 +42,13 @@ class Console {
   void clear() { answers_.clear(); }
 
  private:
+  void keep_answer(Answer answer);
   void read_answer(Answer& answer) const;
 
   Player& player_;
   Notices& notices_;
   std::deque<Answer> answers_;
+  std::vector<std::string> typed_;
   uint64_t seen_ = 0;  // the session's move after which answers were read
 };
 

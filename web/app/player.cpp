@@ -67,7 +67,19 @@ std::unique_ptr<Session> Player::load(std::unique_ptr<Session> session, const Li
   } else {
     begin_again();
   }
+  was_watched_ = link.has_step && link.step > 0;
   return session;
+}
+
+Link Player::link_of(uint32_t branch) {
+  const uint32_t active = session_->timeline().active_branch();
+  const uint64_t position = session_->position();
+  seek(0);
+  session_->switch_to(branch);
+  Link link = session_->link();
+  session_->switch_to(active);
+  session_->seek(position);
+  return link;
 }
 
 Link Player::link() const {
@@ -174,6 +186,7 @@ void Player::travel(double budget_ms) {
 
 void Player::begin(Motion motion, Goal goal) {
   motion_ = motion;
+  was_watched_ = true;
   goal_ = std::move(goal);
   missed_.clear();
   return_to_.reset();

@@ -42,8 +42,12 @@ class Player {
   [[nodiscard]] const Session& session() const { return *session_; }
   /// This place, with its bookmarks and stops.
   [[nodiscard]] Link link() const;
-  /// See Session::arena_digest().
-  [[nodiscard]] uint64_t arena_digest() { return session_->arena_digest(); }
+  /// That of another branch.
+  [[nodiscard]] Link link_of(uint32_t branch);
+  /// Whether time has been moved since the run was loaded.
+  [[nodiscard]] bool was_watched() const { return was_watched_; }
+  /// For what leaves the run at its place: trying out, prolonging, a digest.
+  [[nodiscard]] Session& session_in_place() { return *session_; }
 
   /// `seconds` since the last call. True if there is something new to draw.
   bool tick(double seconds);
@@ -120,6 +124,7 @@ class Player {
   mutable std::map<uint32_t, std::vector<Bookmark>> bookmarks_;  // by branch
   Tempo fitting_;  // while the visitor has chosen none
 
+  bool was_watched_ = false;
   Motion motion_ = Motion::kNone;
   Goal goal_;
   std::string missed_;

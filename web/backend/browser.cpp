@@ -27,9 +27,9 @@ EM_JS(char*, host_text, (const char* what, const char* key), {
 EM_JS(int, host_number, (const char* what), { return Number(Module.host[UTF8ToString(what)]()); });
 EM_JS(void, host_drawn, (double frames, double ms), { Module.host.drawn(frames, ms); });
 EM_JS(void, host_edit, (const char* id, const char* label, float x, float y, float width,
-                       float height, float zoom, float letters, const char* value, int has_lines), {
+                       float height, float zoom, float letters, const char* value, int editor), {
   Module.host.edit(UTF8ToString(id), UTF8ToString(label), {x, y, width, height, zoom, letters},
-                   UTF8ToString(value), has_lines !== 0);
+                   UTF8ToString(value), editor);
 });
 EM_JS(void, host_font, (const char* name, const void* bytes, int size), {
   Module.host.font(UTF8ToString(name), HEAPU8.slice(bytes, bytes + size));
@@ -192,7 +192,7 @@ void draw(Page& page, double now) {
   if (wish) grant(page, *wish);
   page.screen.show();
   page.publish_due = true;
-  page.address_due = now + kAddressSeconds;
+  if (page.address_due == 0) page.address_due = now + kAddressSeconds;
   save(page);
   // Back must work at once, also while the new run is still on its way.
   const std::string place =
@@ -241,7 +241,7 @@ void tick() {
     page.publish_due = false;
     page.published_at = now;
   }
-  if (page.address_due > 0 && now >= page.address_due && !busy) {
+  if (page.address_due > 0 && now >= page.address_due && !page.app->player.is_moving()) {
     write_address(page);
     page.address_due = 0;
   }
@@ -278,11 +278,11 @@ void start() {
   follow_address(page, taken(host_text("address", "")));
   page.shown_dark = !page.app->settings.is_dark();
   page.text_host.edit = [](std::string_view id, std::string_view label, const ui::Rect& rect,
-                           std::string_view value, bool has_lines) {
+                           std::string_view value, ui::Editor editor) {
     const float zoom = g_page->screen.zoom();
     host_edit(std::string(id).c_str(), std::string(label).c_str(), rect.Min.x, rect.Min.y,
               rect.GetWidth(), rect.GetHeight(), zoom, ImGui::GetFontSize(),
-              std::string(value).c_str(), has_lines ? 1 : 0);
+              std::string(value).c_str(), static_cast<int>(editor));
   };
   page.text_host.stop = [] { tell("stopEditing"); };
   page.text_host.advise = [](std::string_view id, const std::string& advice) {

@@ -123,6 +123,8 @@ void branches(App& app) {
   }
   if (all.size() > 1) {
     for (const engine::Timeline::BranchInfo& branch : all) branch_row(app, branch);
+    app.later_if(ui::button("branches.compare", {.label = "Compare"}),
+                 [](App& a) { a.desk.show("compare"); });
   }
   if (inputs.empty()) return;
   ui::heading("inputs.title", "What was done by hand");

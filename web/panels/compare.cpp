@@ -1,105 +1,62 @@
-// web/panels/compare.cpp: two histories side by side, from the step at which they part.
-//
-// A row is a step of each; those that say the same are pale. Below is what each has printed since.
-
-#include <algorithm>
+// web/panels/compare.cpp: what has happened in only one of two worlds, and the runs and branches
+// that can be put beside the watched one.
 
 #include "web/panels/panels.h"
-#include "web/ui/table.h"
 
-namespace web::panels {
+namespace web::panels::compare_panel {
 namespace {
 
-using BranchInfo = engine::Timeline::BranchInfo;
+constexpr size_t kShown = 12;
 
-constexpr size_t kStepsShown = 60;
-constexpr size_t kOutputShown = 2000;
-
-/// The last position that both have in common.
-uint64_t parting(const std::vector<BranchInfo>& all, uint32_t a, uint32_t b) {
-  uint64_t shared = UINT64_MAX;
-  // Ids count up, so the younger one cannot be an ancestor.
-  while (a != b) {
-    uint32_t& younger = a > b ? a : b;
-    shared = std::min(shared, all[younger].forked_at);
-    younger = all[younger].parent;
+void draw_only(const std::string& id, const char* title, const std::vector<Incident>& only) {
+  if (only.empty()) return;
+  ui::title(id, title, 15);
+  for (size_t i = 0; i < std::min(only.size(), kShown); ++i) {
+    const Incident& each = only[i];
+    const std::string when =
+        each.at.ns == 0 ? ui::tr("Step " + grouped(each.step)) : short_clock(each.at);
+    ui::note(id + "." + std::to_string(i), when + " · " + ui::tr_report(each.words));
   }
-  return shared;
+  if (only.size() > kShown)
+    ui::note(id + ".more", "and " + grouped(only.size() - kShown) + " more");
 }
 
-/// What happened in each step after `from`, an entry a step.
-std::vector<std::string> steps_after(const Session& session, uint32_t branch, uint64_t from) {
-  const engine::TraceLog& log = session.timeline().trace(branch);
-  std::vector<std::string> steps;
-  const uint64_t first = log.first_event_of(from + 1);
-  if (first == UINT64_MAX) return steps;
-  log.for_each(first, UINT64_MAX, [&](const engine::TraceLog::Placed& placed) {
-    const size_t index = static_cast<size_t>(placed.step - from - 1);
-    if (index >= kStepsShown) return false;
-    if (steps.size() <= index) steps.resize(index + 1);
-    std::string& words = steps[index];
-    if (!words.empty()) words += "; ";
-    words += engine::event_text(placed.event, session.names(branch));
-    return true;
-  });
-  return steps;
-}
-
-std::string printed_after(const Session& session, const BranchInfo& branch, uint64_t from) {
-  std::string text;
-  session.timeline().output(branch.id).for_each_until(
-      branch.known_end, [&](const engine::OutputLog::Chunk& chunk, std::string_view part) {
-        if (chunk.step > from && engine::is_terminal(chunk.stream)) text += part;
-      });
-  if (text.size() > kOutputShown) text.erase(0, text.size() - kOutputShown);
-  return text;
-}
-
-/// Where the present branch came from; of the first one, the youngest.
-size_t usual_other(const std::vector<BranchInfo>& all, uint32_t active) {
-  return all[active].parent != active ? all[active].parent : all.size() - 1;
+void draw_differences(App& app) {
+  const auto both = app.experiments.incidents(app.session());
+  const std::vector<Incident> now = only_in(both.now, both.before);
+  const std::vector<Incident> before = only_in(both.before, both.now);
+  if (now.empty() && before.empty())
+    ui::note("compare.same", "So far the same has happened in both.");
+  draw_only("compare.now", "Only now", now);
+  draw_only("compare.before", "Only before", before);
 }
 
 }  // namespace
+}  // namespace web::panels::compare_panel
 
-void compare(App& app) {
+void web::panels::compare(App& app) {
   const Session& session = app.session();
-  const std::vector<BranchInfo> all = session.timeline().branches();
-  if (all.size() < 2) return;
-  const uint32_t active = session.timeline().active_branch();
-  static size_t chosen = 0;
-  if (chosen >= all.size() || chosen == active) chosen = usual_other(all, active);
-  std::vector<std::string> titles;
-  for (const BranchInfo& branch : all) {
-    titles.push_back(std::to_string(branch.id + 1) + ". " + branch_title(session, branch));
+  bool has_offers = false;
+  const auto offer = [&](const std::string& id, const std::string& title) {
+    if (!std::exchange(has_offers, true)) ui::title("compare.with", "Compare with", 15);
+    return ui::button(id,
+                      {.label = title, .width = std::max(ImGui::GetContentRegionAvail().x, 60.0F)});
+  };
+  if (app.experiments.beside() != nullptr) compare_panel::draw_differences(app);
+  for (const auto& branch : session.timeline().branches()) {
+    if (branch.id == session.timeline().active_branch()) continue;
+    app.later_if(
+        offer("compare.branch." + std::to_string(branch.id), branch_title(session, branch)),
+        [id = branch.id](App& a) { a.open_beside(a.player.link_of(id)); });
   }
-  ui::choice("compare.with", "Compare with", titles, chosen, 280);
-  if (chosen == active) chosen = usual_other(all, active);
-  const auto other = static_cast<uint32_t>(chosen);
-  const uint64_t from = parting(all, active, other);
-  const std::vector<std::string> here = steps_after(session, active, from);
-  const std::vector<std::string> there = steps_after(session, other, from);
-  const std::string here_title = titles[active] + " (shown)";
-  const ui::Column columns[] = {
-      {"Step", 52, 0}, {here_title.c_str(), 0, 1}, {titles[other].c_str(), 0, 1}};
-  {
-    ui::Table table("compare.table", "Steps after the histories part", columns);
-    for (size_t i = 0; i < std::max(here.size(), there.size()); ++i) {
-      const std::string left = i < here.size() ? here[i] : std::string();
-      const std::string right = i < there.size() ? there[i] : std::string();
-      const ImU32 color = left == right ? colors.faint : colors.text;
-      const uint64_t step = from + 1 + i;
-      table.row("compare." + std::to_string(step),
-                step == session.position() ? ui::Emphasis::kRan : ui::Emphasis::kNone, 22);
-      table.text_cell(grouped(step), colors.muted, ui::Face::kMono);
-      table.text_cell(left, color);
-      table.text_cell(right, color);
-    }
-    table.row("compare.printed", ui::Emphasis::kNone, 22);
-    table.text_cell("Printed", colors.muted);
-    table.text_cell(printed_after(session, all[active], from), colors.text, ui::Face::kMono);
-    table.text_cell(printed_after(session, all[other], from), colors.text, ui::Face::kMono);
+  size_t count = 0;
+  for (const Experiments::Earlier& run : app.experiments.earlier()) {
+    if (run.link.scenario != session.origin().scenario) continue;
+    if (offer("compare.run." + std::to_string(count++), run.title))
+      app.later([link = run.link](App& a) { a.open_beside(link); });
   }
+  if (has_offers || app.experiments.beside() != nullptr) return;
+  ui::empty_panel(
+      "compare.none",
+      "Turn a knob or break something: the run before can then be compared with the new one.");
 }
-
-}  // namespace web::panels

@@ -12,7 +12,8 @@ constexpr Panel kPanels[] = {
     {"topology", "Network", topology, Region::kPictures, Needs::kNetwork, true},
     {"lanes", "Timeline", lanes, Region::kPictures},
     {"charts", "Charts", charts, Region::kPictures},
-    {"compare", "Compare", compare, Region::kPictures, Needs::kBranches},
+    {"compare", "Compare", compare, Region::kPictures},
+    {"seeds", "Many seeds", seeds, Region::kPictures},
     {"editor", "Scenario", scenario, Region::kPictures},
     {"why", "Why", why, Region::kReasons, Needs::kCluster},
     {"scheduling", "Scheduling", scheduling, Region::kDetails, Needs::kCluster},
@@ -25,7 +26,7 @@ constexpr Panel kPanels[] = {
     {"locks", "Locks & variables", locks, Region::kLocks, Needs::kNothing, true},
     {"output", "Output", output, Region::kTerminal},
     {"events", "Events", events, Region::kEvents},
-    {"console", "Console", console, Region::kTerminal, Needs::kNetwork},
+    {"console", "Console", console, Region::kTerminal},
 };
 
 }  // namespace
@@ -49,8 +50,6 @@ bool is_shown(const Panel& panel, const Session& session) {
       return session.has_network();
     case Needs::kCluster:
       return session.has_cluster();
-    case Needs::kBranches:
-      return session.timeline().branches().size() > 1;
   }
   return true;
 }

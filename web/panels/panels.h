@@ -27,7 +27,7 @@ enum class Region : char {
 };
 
 /// What a run must have for a panel to be offered.
-enum class Needs : uint8_t { kNothing, kNetwork, kCluster, kBranches };
+enum class Needs : uint8_t { kNothing, kNetwork, kCluster };
 
 struct Panel {
   const char* id;
@@ -56,6 +56,7 @@ void output(App& app);
 void events(App& app);
 void branches(App& app);
 void compare(App& app);
+void seeds(App& app);
 void stops(App& app);
 void charts(App& app);
 void source(App& app);

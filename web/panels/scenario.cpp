@@ -84,6 +84,7 @@ void web::panels::scenario(App& app) {
   const ImVec2 size(room.x, std::max(room.y - below - 6, 60.0F));
   if (ui::code_area("scenario.text", "Text of the scenario", text, size, marks, offers_at)) {
     draft.write(std::move(text));
+    if (draft.problems().empty()) app.notices.forget_problems();
   }
   if (ui::mirror().take("scenario.text", "key") == "Run") {
     app.later([](App& a) { a.run_draft(); });

@@ -1,9 +1,10 @@
 // web/panels/setup.cpp: what makes this run this run: policy and knobs. Changing one starts it
-// afresh.
+// afresh, beside the run before. From here, too, machines are broken.
 
 #include <algorithm>
 #include <cmath>
 
+#include "web/looks/menus.h"
 #include "web/panels/panels.h"
 
 namespace web::panels {
@@ -41,8 +42,7 @@ float begin_row(std::string_view name) {
 
 /// Below a control.
 void explain(std::string_view words) {
-  ui::paragraph(ui::tr(words), ui::kSmall, colors.muted);
-  ImGui::Dummy({0, 2});
+  ui::paragraph(ui::tr(words), ui::kPlain, colors.muted);
 }
 
 void slide(App& app, const Knob& knob, int64_t value, float width) {
@@ -82,7 +82,7 @@ void knob_row(App& app, const Knob& knob) {
       restart_with(app, knob.name, options[selected]);
     }
   } else if (const bool* on = std::get_if<bool>(&knob.value)) {
-    if (ui::button(id, {.label = words,
+    if (ui::button(id, {.label = knob.name + " = " + words,
                         .icon = *on ? ui::Icon::kCheck : ui::Icon::kClose,
                         .tooltip = knob.about,
                         .is_toggle = true,
@@ -110,6 +110,8 @@ void seed_field(App& app, float width) {
 }
 
 /// By engine::Policy.
+constexpr const char* kPolicyNames[] = {"fifo: in turn", "random: by the seed",
+                                        "pct: by priorities", "go: as Go does"};
 constexpr const char* kPolicyNotes[] = {
     "Ready goroutines run in the order they became ready.",
     "Any ready goroutine may run next; the seed decides.",
@@ -123,7 +125,7 @@ void policy_row(App& app) {
   size_t selected = 0;
   for (const engine::Policy policy : policies) {
     if (policy == app.session().spec().policy) selected = options.size();
-    options.emplace_back(engine::policy_name(policy));
+    options.emplace_back(kPolicyNames[static_cast<size_t>(policy)]);
   }
   if (ui::choice("policy.choice", "Scheduling policy", options, selected, width)) {
     app.later([policy = policies[selected]](App& a) {
@@ -133,12 +135,45 @@ void policy_row(App& app) {
   explain(kPolicyNotes[static_cast<size_t>(policies[selected])]);
 }
 
+/// Beside the last one, if there is room.
+bool flowing_button(const std::string& id, const std::string& label, bool is_first) {
+  if (!is_first && ui::visible()) {
+    ImGui::SameLine(0, 6);
+    if (ImGui::GetContentRegionAvail().x < ui::text_size(ui::tr(label)).x + 24) ImGui::NewLine();
+  }
+  return ui::button(id, {.label = label});
+}
+
+void machine_buttons(App& app) {
+  constexpr size_t kMachinesShown = 12;
+  if (app.session().scenario().topology.nodes.size() > kMachinesShown) return;
+  ui::heading("setup.break", "Break or mend a machine");
+  bool is_first = true;
+  for (const sim::net::MachineView& machine : app.session().network().machines) {
+    if (!flowing_button("setup.machine." + machine.name, machine.name,
+                        std::exchange(is_first, false)))
+      continue;
+    app.desk.open_menu(machine_menu(app.session(), machine.id),
+                       {ImGui::GetItemRectMin(), ImGui::GetItemRectMax()});
+  }
+}
+
 }  // namespace
 
 void setup(App& app) {
   for (const Knob& knob : app.session().scenario().knobs) knob_row(app, knob);
   policy_row(app);
-  seed_field(app, begin_row("Seed"));
+  seed_field(app, begin_row("Seed") - 34);
+  if (ui::visible()) ImGui::SameLine(0, 4);
+  app.later_if(ui::icon_button("next-seed", ui::Icon::kDice, "Try the next seed", {30, 30}),
+               [](App& a) { a.rerun([](Link& link) { ++link.seed; }); });
+  bool is_first = true;
+  for (const char* const id : {"seeds", "compare", "branches", "editor"}) {
+    app.later_if(flowing_button(std::string("setup.") + id, named(id)->title,
+                                std::exchange(is_first, false)),
+                 [id](App& a) { a.desk.show(id); });
+  }
+  if (app.session().has_network()) machine_buttons(app);
 }
 
 }  // namespace web::panels

@@ -125,8 +125,8 @@ bool read_part(Link& link, std::string_view key, const std::string& value, std::
     link.selection = selection.value_or(Selection());
     return check(selection.has_value(), "'s selection " + quoted(value) + " is not understood");
   }
-  if (key == "door" || key == "stage") {
-    (key == "door" ? link.door : link.stage) = value;
+  if (key == "door" || key == "stage" || key == "beside") {
+    (key == "door" ? link.door : key == "stage" ? link.stage : link.beside) = value;
     return true;
   }
   if (key == "until") {
@@ -201,6 +201,7 @@ std::string link_text(const Link& link) {
   for (const std::string& stop : link.stops) out += "&x=" + escaped(stop);
   if (!link.panels.empty()) out += "&p=" + escaped(link.panels);
   if (!link.door.empty()) out += "&door=" + escaped(link.door);
+  if (!link.beside.empty()) out += "&beside=" + escaped(link.beside);
   if (!link.stage.empty()) out += "&stage=" + escaped(link.stage);
   if (link.selection != Selection()) out += "&sel=" + escaped(selection_text(link.selection));
   if (link.identity) out += "&h=" + sim::text::hex(*link.identity, 16);

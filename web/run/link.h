@@ -47,6 +47,7 @@ struct Link {
   std::string panels;  // "source,charts": brought before those that share their tab bars
   std::string door;    // the panel beside the stage
   std::string stage;   // if it is another one than the scenario's
+  std::string beside;  // the link of the run beside this one
   Selection selection;
   std::optional<uint64_t> identity;  // of the scenario's text when the link was made
 };

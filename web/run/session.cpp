@@ -75,6 +75,7 @@ std::unique_ptr<Session> Session::open(const Link& link, std::string& problem, s
   session->origin_.stops.clear();
   session->origin_.panels.clear();
   session->origin_.door.clear();
+  session->origin_.beside.clear();
   session->origin_.selection = {};
   session->origin_.has_step = true;
   session->spec_.seed = link.seed;
@@ -261,6 +262,19 @@ bool Session::intervene(const std::string& input) {
   if (has_network_) captures_[timeline_->active_branch()].catch_up(run_->world());
   look_ahead();
   return found;
+}
+
+void Session::try_out(const std::string& input, const Halt& goes_on,
+                      const std::function<void()>& look) {
+  timeline_->try_out(input, goes_on, look);
+  moved();
+}
+
+void Session::prolong(engine::Duration by) {
+  const engine::Instant until = run_->until() + by;
+  origin_.until = spec_.until = until;
+  timeline_->prolong(until);
+  moved();
 }
 
 void Session::change_inputs(std::vector<engine::Input> inputs, const std::string& cause) {

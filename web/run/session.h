@@ -130,6 +130,10 @@ class Session {
   bool forward(uint64_t steps, double budget_ms, const Halt& halt = {});
   void seek(uint64_t position);
   bool intervene(const std::string& input);
+  /// See Timeline::try_out(); both functions may read world(), now() and position() alone.
+  void try_out(const std::string& input, const Halt& goes_on, const std::function<void()>& look);
+  /// Lets the run end so much later.
+  void prolong(engine::Duration by);
   /// See Timeline::change_inputs().
   void change_inputs(std::vector<engine::Input> inputs, const std::string& cause);
   void switch_to(uint32_t branch);

@@ -35,6 +35,15 @@ engine::Instant TimeScale::instant_of(uint64_t position) const {
   return (after - 1)->at;
 }
 
+uint64_t TimeScale::last_before(engine::Instant at) const {
+  if (read_to_.at < at) return steps_;
+  const auto first = std::partition_point(ticks_.begin(), ticks_.end(),
+                                          [&](const Tick& tick) { return tick.at < at; });
+  if (first == ticks_.begin()) return 0;
+  // Between two ticks of a long run lie instants that were not kept.
+  return grain_ns_ > 0 ? (first - 1)->step : first->step - 1;
+}
+
 double TimeScale::share_of(uint64_t position) const {
   const auto part = [](auto some, auto all) {
     return all == 0 ? 0 : std::min(static_cast<double>(some) / static_cast<double>(all), 1.0);

@@ -23,6 +23,8 @@ class TimeScale {
   /// The nearest known position.
   [[nodiscard]] uint64_t position_at(double share) const;
   [[nodiscard]] engine::Instant instant_of(uint64_t position) const;
+  /// The last known position before that instant; 0 if there is none.
+  [[nodiscard]] uint64_t last_before(engine::Instant at) const;
   /// The time at the line's end.
   [[nodiscard]] engine::Instant end() const { return end_; }
   /// Whether equal parts of the line are equal times.

@@ -54,6 +54,19 @@ std::string clock_text(engine::Instant at) {
   return sim::scenario::format_duration(at.ns);
 }
 
+std::string short_clock(engine::Instant at) {
+  const auto ms = static_cast<double>(at.ns) / 1e6;
+  if (ms < 999.5) return fmt::format("{:.3g} ms", ms);
+  if (ms < 10'000) return fmt::format("{:.3g} s", ms / 1000);
+  const int64_t tenths = at.ns / 100'000'000;
+  const std::string whole = fmt::format("{}:{:02}", tenths / 600, tenths / 10 % 60);
+  return at.ns % 1'000'000'000 == 0 ? whole : whole + "." + std::to_string(tenths % 10);
+}
+
+std::string setting_text(const sim::scenario::Knob& knob) {
+  return knob.name + "=" + sim::scenario::knob_text(knob.value);
+}
+
 std::string state_text(const engine::GoroutineView& goroutine, engine::Policy policy) {
   return ui::tr_report(english_state(goroutine, policy));
 }

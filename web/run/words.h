@@ -15,6 +15,10 @@ std::string grouped(uint64_t number);
 int64_t round_step(double least);
 /// Virtual time, `1.5s`.
 std::string clock_text(engine::Instant at);
+/// The same, rounded: `94 ms`, `3.2 s`, `1:20.5`.
+std::string short_clock(engine::Instant at);
+/// `LOCKED=false`
+std::string setting_text(const sim::scenario::Knob& knob);
 /// `runnable`, `chan receive on ch`, `sleep until 2s`. A place in the queue is told only where the
 /// policy keeps to the queue.
 std::string state_text(const engine::GoroutineView& goroutine, engine::Policy policy);

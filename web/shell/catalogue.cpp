@@ -21,6 +21,9 @@ Offer offer_of(std::string_view name, const sim::scenario::Scenario& scenario) {
   Offer offer;
   offer.name = name;
   offer.title = scenario.title;
+  offer.promise = scenario.promise;
+  offer.level = scenario.level;
+  offer.rank = scenario.rank;
   if (offer.promise.empty()) offer.promise = {{"en", scenario.about}};
   offer.minutes = static_cast<int>(scenario.story.size()) / kStepsPerMinute + 1;
   offer.words = offer.name + " " + offer.title + " " + scenario.about + " " + offer.level + " " +

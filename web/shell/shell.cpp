@@ -6,7 +6,6 @@
 #include "web/shell/dock.h"
 #include "web/shell/layout.h"
 #include "web/shell/menu.h"
-#include "web/shell/time_line.h"
 #include "web/shell/top_bar.h"
 
 namespace web::shell {
@@ -71,18 +70,28 @@ Shell::Shell(const Start& start) : is_embedded_(start.is_embedded) {
 
 bool Shell::tick(double seconds) {
   bool changes = std::exchange(has_changed_, false);
-  if (app_.desk.gallery_open) app_.player.set_playing(false);
+  if (app_.desk.gallery_open && app_.player.is_moving()) app_.player.set_playing(false);
   // The gallery is there before its pictures are.
   if (app_.desk.gallery_open && gallery_.is_busy() && drawn_dark_) {
     gallery_.prepare();
     changes = true;
   }
   changes = app_.player.tick(seconds) || changes;
+  changes = changes || is_busy();
+  constexpr double kSweepSliceMs = 40;
+  if (app_.experiments.lags(app_.session())) app_.experiments.keep_step(app_.session());
+  if (sweeps() && !app_.player.is_moving()) app_.experiments.sweep.go_on(kSweepSliceMs);
   return app_.notices.tick(seconds) || changes;
 }
 
+bool Shell::sweeps() const {
+  const Experiments& all = app_.experiments;
+  return all.sweep_is_seen && !all.sweep_is_stopped && !all.sweep.is_done();
+}
+
 bool Shell::is_busy() const {
-  return app_.player.is_moving() || (app_.desk.gallery_open && gallery_.is_busy() && drawn_dark_);
+  return sweeps() || app_.experiments.lags(app_.session()) || app_.player.is_moving() ||
+         (app_.desk.gallery_open && gallery_.is_busy() && drawn_dark_);
 }
 
 bool Shell::changes_by_itself() const {
@@ -107,13 +116,16 @@ void Shell::draw(ui::Mirror& mirror, const ui::TextHost& host) {
   const bool is_dark = app_.settings.is_dark();
   if (std::exchange(drawn_dark_, is_dark) != is_dark) ui::apply_theme(is_dark);
   const bool checks = check_ == Check::kAsked;
-  const uint64_t before = checks ? app_.player.arena_digest() : 0;
+  const uint64_t before = checks ? app_.player.session_in_place().arena_digest() : 0;
+  app_.experiments.sweep_is_seen = false;
   ui::begin_frame(mirror, host);
   handle_keys(app_);
   draw_parts();
   ui::scroll_by_touch();
   ui::end_frame();
-  if (checks) check_ = before == app_.player.arena_digest() ? Check::kUnchanged : Check::kChanged;
+  if (checks)
+    check_ = before == app_.player.session_in_place().arena_digest() ? Check::kUnchanged
+                                                                     : Check::kChanged;
   has_changed_ = app_.make_changes();
 }
 
@@ -159,31 +171,22 @@ void Shell::draw_run(const Frame& frame) {
     const ui::Region region("story", "Story");
     story_.draw(app_, frame.story);
   }
-  time_bar_.draw(app_, frame.time, stage_.marks(app_.session()), is_embedded_);
+  time_bar_.draw(app_, frame.time, worlds_.marks(app_), is_embedded_);
   if (has_room(frame.dock)) draw_dock(app_, frame.dock);
   if (has_room(frame.door)) draw_door(app_, frame.door);
   if (app_.desk.more_open) {
     draw_all_panels(app_, frame.stage, [this](const panels::Panel& panel) {
       if (panel.region == panels::Region::kStory)
         return story_.draw(app_, ImGui::GetCurrentWindow()->InnerRect);
-      if (ui::visible()) draw_stage();
+      if (ui::visible()) worlds_.draw(app_);
     });
   } else if (has_room(frame.stage)) {
-    const float side = frame.stage.GetWidth() < ui::kPhone ? 12 : 20;
-    const auto window =
-        part_window("##stage", frame.stage, {.padding = {side, 14}, .scrolls = true});
+    const ImVec2 alone(frame.stage.GetWidth() < ui::kPhone ? 12 : 20, 14);
+    const ImVec2 padding = app_.experiments.beside() == nullptr ? alone : ImVec2(kMargin, 6);
+    const auto window = part_window("##stage", frame.stage, {.padding = padding, .scrolls = true});
     const ui::Region region("stage", "Stage");
-    draw_stage();
+    worlds_.draw(app_);
   }
-}
-
-void Shell::draw_stage() {
-  stage_.draw({.app = app_,
-               .session = app_.session(),
-               .selection = app_.selection,
-               .room = rest_of_window(),
-               .shown_ns = app_.player.shown_ns(),
-               .arrival = app_.player.arrival()});
 }
 
 }  // namespace web::shell

@@ -10,10 +10,10 @@
 #include "web/app/app.h"
 #include "web/shell/gallery.h"
 #include "web/shell/palette.h"
-#include "web/shell/stage_view.h"
 #include "web/shell/story.h"
 #include "web/shell/time_bar.h"
 #include "web/shell/tour.h"
+#include "web/shell/worlds.h"
 
 namespace web::shell {
 
@@ -51,11 +51,11 @@ class Shell {
 
   void draw_parts();
   void draw_run(const Frame& frame);
-  void draw_stage();
+  [[nodiscard]] bool sweeps() const;
 
   App app_;
   Gallery gallery_;
-  StageView stage_;
+  Worlds worlds_;
   Story story_;
   TimeBar time_bar_;
   Tour tour_;

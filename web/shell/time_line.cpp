@@ -1,7 +1,5 @@
 #include "web/shell/time_line.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 namespace web::shell {
@@ -37,6 +35,11 @@ std::vector<stages::Mark> own_marks(const App& app) {
     std::string_view words = input.text;
     if (words.starts_with("run ")) words.remove_prefix(words.find(' ', 4) + 1);
     marks.push_back({input.step, ui::fitted(ui::cut_off(words, '\n'), kWidest)});
+  }
+  for (const sim::scenario::StoryPlace& place : session.story()) {
+    const auto& mark = session.scenario().story[place.story_step].mark;
+    marks.push_back(
+        {place.position, std::string(sim::scenario::in_language(mark, ui::language()))});
   }
   return marks;
 }
@@ -106,15 +109,6 @@ void point(App& app, const TimeScale& scale, double share, bool is_pressed) {
 
 }  // namespace
 }  // namespace time_line
-
-std::string short_clock(engine::Instant at) {
-  const auto ms = static_cast<double>(at.ns) / 1e6;
-  if (ms < 999.5) return fmt::format("{:.3g} ms", ms);
-  if (ms < 10'000) return fmt::format("{:.3g} s", ms / 1000);
-  const int64_t tenths = at.ns / 100'000'000;
-  const std::string whole = fmt::format("{}:{:02}", tenths / 600, tenths / 10 % 60);
-  return at.ns % 1'000'000'000 == 0 ? whole : whole + "." + std::to_string(tenths % 10);
-}
 
 void draw_time_line(App& app, const TimeScale& scale, std::vector<stages::Mark> marks,
                     const ui::Rect& room) {

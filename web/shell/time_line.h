@@ -13,7 +13,5 @@ namespace web::shell {
 /// `marks` are those of the stage.
 void draw_time_line(App& app, const TimeScale& scale, std::vector<stages::Mark> marks,
                     const ui::Rect& room);
-/// `94 ms`, `3.20 s`, `1:20.0`
-std::string short_clock(engine::Instant at);
 
 }  // namespace web::shell

@@ -28,7 +28,7 @@ Colours parts_of(std::string_view line) {
   size_t colon = line.find(": ", begin);
   if (colon == std::string_view::npos && line.ends_with(':')) colon = line.size() - 1;
   const bool has_key =
-      colon != std::string_view::npos && line.find_first_of("\"'{[", begin) >= colon;
+      colon != std::string_view::npos && line.find_first_of("\"'{[ ", begin) >= colon;
   if (!has_key) return {{}, line};
   return {line.substr(0, colon + 1), line.substr(colon + 1)};
 }
@@ -187,7 +187,7 @@ bool code_area(std::string_view id, std::string_view label, std::string& value, 
   if (is_hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_TextInput);
   ImGui::EndChild();
   focus_ring(id, rect, 6);
-  if (is_pressed) text_host().edit(id, label, rect, value, true);
+  if (is_pressed) text_host().edit(id, label, rect, value, Editor::kCode);
   return value != before;
 }
 

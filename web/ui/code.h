@@ -41,7 +41,7 @@ using Advise = std::function<CodeOffers(std::string_view text, size_t caret)>;
 void code_lines(std::string_view text, std::span<const CodeMark> marks = {});
 
 /// Letters and the distance between lines of all code.
-inline constexpr float kCodeSize = 12.5F;
+inline constexpr float kCodeSize = 16.0F;
 inline constexpr float kCodeLine = 17.0F;  // as page.css has it
 
 /// One line of C++ in the current letters.

@@ -100,12 +100,13 @@ void take_text(std::string_view id, std::string_view label, std::string& value,
 
 /// Where the host edits texts, ImGui only shows them. False: it has to edit this one, too.
 bool is_edited_by_host(std::string_view id, std::string_view label, std::string_view value,
-                       float width, bool opening = false, const std::string& if_empty = {}) {
+                       float width, bool opening = false, const std::string& if_empty = {},
+                       Editor editor = Editor::kLine) {
   if (!text_host().edit) return false;
   const ImU32 color = value.empty() ? colors.muted : colors.text;
   const Field shown = field(id, width, value.empty() ? if_empty : value, width - 20, color, false,
                             ImGuiMouseCursor_TextInput);
-  if (shown.is_pressed || opening) text_host().edit(id, tr(label), shown.rect, value, false);
+  if (shown.is_pressed || opening) text_host().edit(id, tr(label), shown.rect, value, editor);
   return true;
 }
 
@@ -317,6 +318,34 @@ bool search_field(std::string_view id, std::string_view label, std::string& valu
   if (opening) ImGui::SetKeyboardFocusHere();
   ImGui::InputTextWithHint(("##" + std::string(id)).c_str(), tr(label).c_str(), &value);
   return value != before;
+}
+
+std::string prompt_field(std::string_view id, std::string_view label, std::string& value,
+                         float width, bool opening) {
+  take_text(id, label, value, true);
+  std::string key = mirror().take(id, "key").value_or("");
+  if (const auto line = mirror().take(id, "enter")) {
+    value = *line;
+    key = "Enter";
+  }
+  if (!visible() || is_edited_by_host(id, label, value, width, opening, tr(label), Editor::kPrompt))
+    return key;
+  const std::string imgui_id = "##" + std::string(id);
+  ImGuiInputTextState* const state = ImGui::GetInputTextState(ImGui::GetID(imgui_id.c_str()));
+  if (opening && state != nullptr) state->ReloadUserBufAndMoveToEnd();
+  if (opening && ImGui::GetActiveID() != ImGui::GetID(imgui_id.c_str()))
+    ImGui::SetKeyboardFocusHere();
+  const auto note_key = [](ImGuiInputTextCallbackData* data) {
+    *static_cast<std::string*>(data->UserData) = data->EventKey == ImGuiKey_Tab       ? "Tab"
+                                                 : data->EventKey == ImGuiKey_UpArrow ? "ArrowUp"
+                                                                                      : "ArrowDown";
+    return 0;
+  };
+  constexpr ImGuiInputTextFlags kFlags = ImGuiInputTextFlags_EnterReturnsTrue |
+                                         ImGuiInputTextFlags_CallbackCompletion |
+                                         ImGuiInputTextFlags_CallbackHistory;
+  ImGui::SetNextItemWidth(width);
+  return ImGui::InputText(imgui_id.c_str(), &value, kFlags, note_key, &key) ? "Enter" : key;
 }
 
 bool is_entered(std::string_view id) {

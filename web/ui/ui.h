@@ -27,11 +27,14 @@ using Rect = ImRect;
 /// Narrower than this, a window is that of a phone.
 inline constexpr float kPhone = 600.0F;
 
+/// A prompt keeps the keyboard after Enter, and has a use for Tab.
+enum class Editor : uint8_t { kLine, kCode, kPrompt };
+
 /// What a host offers to text fields. If `edit` is empty, ImGui edits the text itself.
 struct TextHost {
   /// Shows the platform's own editor over `rect` for the control `id`. It posts `set` actions.
   std::function<void(std::string_view id, std::string_view label, const Rect& rect,
-                     std::string_view value, bool has_lines)>
+                     std::string_view value, Editor editor)>
       edit;
   /// Takes that editor away.
   std::function<void()> stop;
@@ -151,6 +154,9 @@ bool text_field(std::string_view id, std::string_view label, std::string& value,
 /// actions.
 bool search_field(std::string_view id, std::string_view label, std::string& value, float width,
                   bool opening = false);
+/// The same for commands. Returns the key that was pressed: Enter, Tab, ArrowUp, ArrowDown or none.
+std::string prompt_field(std::string_view id, std::string_view label, std::string& value,
+                         float width, bool opening);
 /// Whether Enter was pressed in the field `id`, which was drawn just now.
 bool is_entered(std::string_view id);
 /// Takes the platform's editor away, if one is shown.
