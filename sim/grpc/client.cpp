@@ -4,6 +4,7 @@
 
 #include "engine/sync/select.h"
 #include "engine/sync/timer.h"
+#include "sim/grpc/call_notes.h"
 #include "sim/http/message.h"
 #include "sim/text/ascii.h"
 
@@ -51,6 +52,16 @@ bool holds(const std::vector<Code>& codes, Code code) {
   return std::find(codes.begin(), codes.end(), code) != codes.end();
 }
 
+void note_begun(const ClientCall* call, const CallSpec& spec, int previous_attempts) {
+  CallNote* const note = note_call(CallNote::Kind::kBegun, call);
+  if (note == nullptr) return;
+  note->text = spec.path;
+  note->target = spec.channel.authority();
+  note->context = spec.context.node() == nullptr ? 0 : spec.context.node()->id();
+  note->deadline = spec.context.deadline().value_or(engine::kEndOfTime);
+  note->earlier = previous_attempts;
+}
+
 }  // namespace
 
 ClientCall::~ClientCall() = default;
@@ -60,6 +71,7 @@ Task<Ref<ClientCall>> ClientCall::begin(const CallSpec& spec, int previous_attem
   Ref<ClientCall> call(new ClientCall);
   const Context& context = spec.context;
   call->context_ = context;
+  note_begun(call.get(), spec, previous_attempts);
   // A connection that is lost or leaves before the call has begun is exchanged for another.
   while (!call->exchange_) {
     Channel::Picked picked;
@@ -83,6 +95,10 @@ Task<Ref<ClientCall>> ClientCall::begin(const CallSpec& spec, int previous_attem
       call->exchange_ = co_await picked.endpoint->open(std::move(fields), false, context);
     }
   }
+  if (CallNote* const note = note_call(CallNote::Kind::kSent, call.get())) {
+    note->client = call->exchange_->endpoint().conn().local_address();
+    note->stream = call->stream();
+  }
   // The closure must not keep the call: the call keeps what stops it.
   call->stop_ = engine::on_done(
       context, [exchange = call->exchange_] { exchange->reset(http2::ErrorCode::kCancel); });
@@ -93,6 +109,10 @@ Task<Ref<ClientCall>> ClientCall::begin(const CallSpec& spec, int previous_attem
 void ClientCall::finish(Status status) {
   if (std::exchange(finished_, true)) return;
   status_ = std::move(status);
+  if (CallNote* const note = note_call(CallNote::Kind::kEnded, this)) {
+    note->code = status_.code;
+    note->text = status_.text;
+  }
   stop_();
 }
 
@@ -328,6 +348,8 @@ Task<RawReply> call_with_retries(CallSpec spec) {
     }
     if (!co_await pause(context, wait)) {
       reply.status = status_of(context.err());
+      if (CallNote* const note = note_call(CallNote::Kind::kGivenUp))
+        note->code = reply.status.code;
       co_return std::move(reply);
     }
   }

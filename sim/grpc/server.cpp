@@ -4,6 +4,7 @@
 #include <set>
 
 #include "engine/sync/timer.h"
+#include "sim/grpc/call_notes.h"
 
 namespace sim::grpc {
 namespace {
@@ -45,6 +46,10 @@ std::string ServerCall::peer() const {
 }
 
 void ServerCall::begin_context() {
+  if (CallNote* const note = note_call(CallNote::Kind::kServed)) {
+    note->client = exchange_->endpoint().conn().remote_address();
+    note->stream = exchange_->stream();
+  }
   engine::Cancelable scope;
   const std::string_view limit = exchange_->headers().get("grpc-timeout");
   const auto timeout = limit.empty() ? std::nullopt : parse_timeout(limit);
@@ -205,6 +210,7 @@ Task<> Server::serve_exchange(Ref<Core> core, Ref<http2::Exchange> exchange) {
     // As grpc-go: nothing recovers a handler's panic, it ends the program.
     co_await engine::panic(outcome.panic);
   }
+  note_call(CallNote::Kind::kReturned);
   Status status = std::move(*outcome.value);
   if (Error ended = call->context().err(); ended && status.ok()) status = status_of(ended);
   // The reset behind the status would take with it what is still to be sent.

@@ -111,6 +111,17 @@ void add_sockets(NetView& view, const Stack& stack) {
   }
 }
 
+void add_window(PacketView& packet, const Cluster& cluster) {
+  if (packet.protocol != Protocol::kTcp || packet.payload_bytes == 0) return;
+  if (packet.from == 0 || packet.from > cluster.members().size()) return;
+  const auto& flows = cluster.members()[packet.from - 1].stack->flows();
+  const auto found = flows.find({packet.source.port, packet.destination});
+  if (found == flows.end() || found->second->local() != packet.source) return;
+  const TcpSender& sender = found->second->tcp().sender();
+  packet.congestion_window = sender.congestion_window();
+  packet.in_flight = sender.in_flight();
+}
+
 bool names(const std::string& name, const MachineView& machine) {
   return name == machine.name || (!machine.zone.empty() && name == machine.zone);
 }
@@ -141,6 +152,28 @@ const Network::Cut* NetView::cut(const MachineView& from, const MachineView& to)
     if (names(cut.from, from) && names(cut.to, to)) return &cut;
   }
   return nullptr;
+}
+
+std::vector<uint32_t> NetView::row() const {
+  if (links.size() + 1 != machines.size()) return {};
+  std::vector<std::vector<uint32_t>> neighbours(machines.size() + 1);
+  for (const LinkView& link : links) {
+    const auto from = std::ranges::find(machines, link.from, &MachineView::name);
+    const auto to = std::ranges::find(machines, link.to, &MachineView::name);
+    if (from == machines.end() || to == machines.end()) return {};
+    neighbours[from->id].push_back(to->id);
+    neighbours[to->id].push_back(from->id);
+  }
+  uint32_t at = 1;
+  while (at < machines.size() && neighbours[at].size() != 1) ++at;
+  std::vector<uint32_t> row{at};
+  while (neighbours[at].size() == 1 && row.size() < machines.size()) {
+    row.push_back(neighbours[at].front());
+    std::erase(neighbours[row.back()], at);
+    at = row.back();
+  }
+  if (row.size() != machines.size()) row.clear();
+  return row;
 }
 
 NetView look_at_network(const engine::World& world) {
@@ -179,9 +212,24 @@ std::vector<PacketView> packets_of_step(const engine::World& world) {
     packets.push_back(view_of(*flight));
   }
   std::reverse(packets.begin(), packets.end());
-  if (network.losses_step() != step) return packets;
-  for (const Network::Loss& loss : network.losses()) packets.push_back(view_of(loss));
+  if (network.losses_step() == step) {
+    for (const Network::Loss& loss : network.losses()) packets.push_back(view_of(loss));
+  }
+  for (PacketView& packet : packets) add_window(packet, *cluster);
   return packets;
+}
+
+uint32_t machine_of_process(const engine::World& world, uint32_t process) {
+  const Cluster* const cluster = cluster_of(world);
+  if (cluster == nullptr) return 0;
+  for (const engine::Process& candidate : world.state().scheduler->processes()) {
+    if (candidate.id().value != process) continue;
+    for (const Cluster::Member& member : cluster->members()) {
+      if (member.machine.get() == candidate.host()) return member.machine->id();
+    }
+    break;
+  }
+  return 0;
 }
 
 }  // namespace sim::net

@@ -64,6 +64,10 @@ struct PacketView {
   std::optional<Drop> lost;  // on its sender's side
   std::string text;          // its summary line
   std::string wire;          // from the IP header on
+  /// Its sender's TCP after the step that sent it, in bytes. Known only to packets_of_step(), of
+  /// data from a machine's own address; 0 otherwise.
+  uint64_t congestion_window = 0;
+  uint64_t in_flight = 0;
 };
 
 struct ListenerView {
@@ -111,6 +115,8 @@ struct NetView {
                                                const MachineView& to) const;
   /// The first cut that packets between the two meet; null: they pass.
   [[nodiscard]] const Network::Cut* cut(const MachineView& from, const MachineView& to) const;
+  /// All machines from one end to the other, if the declared links join them in a row; else none.
+  [[nodiscard]] std::vector<uint32_t> row() const;
 };
 
 /// Copies out everything; empty if the world has no cluster. REQUIRES: called between steps,
@@ -120,5 +126,8 @@ NetView look_at_network(const engine::World& world);
 /// What the step just taken has sent and is in flight, then what it has lost, in the order of
 /// sending each. REQUIRES: as above.
 std::vector<PacketView> packets_of_step(const engine::World& world);
+
+/// The machine that a process runs or ran on; 0: none. REQUIRES: as above.
+uint32_t machine_of_process(const engine::World& world, uint32_t process);
 
 }  // namespace sim::net
