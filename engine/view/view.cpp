@@ -13,6 +13,7 @@
 #include "engine/sync/wait_group.h"
 #include "engine/task/go.h"
 #include "engine/task/report.h"
+#include "engine/view/context_view.h"
 
 namespace engine {
 namespace {
@@ -242,6 +243,14 @@ WorldView look(const World& world) {
   }
   for (const Object& object : w.objects) add_object(view, object);
   return view;
+}
+
+std::optional<ContextView> look_at_context(const World& world, uint32_t id) {
+  const auto& objects = world.state().objects;
+  const Object* object = objects.back();
+  while (object != nullptr && object->id() > id) object = objects.before(*object);
+  if (object == nullptr || object->id() != id || object->kind() != ObjectKind::kContext) return {};
+  return view_of(static_cast<const detail::ContextNode&>(*object), name_of(*object, "context"));
 }
 
 void EventNames::learn(const World& world) {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <iterator>
 
 #include "web/run/words.h"
@@ -74,6 +75,18 @@ void draw_drop(ImVec2 center, float size, float opacity) {
   canvas().AddCircle(center, size * 0.62F, color, 0, 1.4F);
   canvas().AddLine(center - down, center + down, color, 2);
   canvas().AddLine(center - up, center + up, color, 2);
+}
+
+double share_of_way(const sim::net::PacketView& packet, double now_ns) {
+  const auto sent = static_cast<double>(packet.sent_at.ns);
+  const auto length = static_cast<double>((packet.due - packet.sent_at).ns);
+  return length <= 0 ? 0 : std::clamp((now_ns - sent) / length, 0.0, 1.0);
+}
+
+float share_when_dropped(sim::net::Drop reason) {
+  using sim::net::Drop;
+  const bool has_left = reason != Drop::kQueueFull && reason != Drop::kNoSuchAddress;
+  return reason == Drop::kLoss ? 0.5F : reason == Drop::kCut ? 0.43F : has_left ? 0.96F : 0.04F;
 }
 
 std::string machine_name(const sim::net::NetView& view, uint32_t machine) {

@@ -9,6 +9,7 @@
 
 #include <string>
 
+#include "web/run/captions.h"
 #include "web/run/session.h"
 #include "web/ui/ui.h"
 
@@ -22,6 +23,9 @@ const char* packet_word(PacketLook look);
 void draw_packet(PacketLook look, ImVec2 center, float size, float opacity);
 /// Where a packet was dropped.
 void draw_drop(ImVec2 center, float size, float opacity);
+/// How far a packet has come, from 0 to 1.
+double share_of_way(const sim::net::PacketView& packet, double now_ns);
+float share_when_dropped(sim::net::Drop reason);
 
 /// `client`; `nobody` for 0.
 std::string machine_name(const sim::net::NetView& view, uint32_t machine);

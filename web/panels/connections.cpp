@@ -6,6 +6,7 @@
 
 #include "web/looks/packet_look.h"
 #include "web/panels/panels.h"
+#include "web/run/cargo.h"
 #include "web/ui/table.h"
 
 namespace web::panels::connections_panel {
@@ -15,8 +16,14 @@ constexpr ui::Column kColumns[] = {{"Connection", 0, 1.55F}, {"State", 0, 1.0F},
                                    {"In flight", 54, 0},     {"RTT", 52, 0},     {"Resent", 46, 0}};
 constexpr float kRow = 24.0F;
 constexpr float kPacketRow = 21.0F;
+constexpr float kSideBySide = 640.0F;
 constexpr size_t kFlowsMax = 100;
 constexpr size_t kMirrored = 40;
+
+/// Beside the stage, with no room for lists and bytes at once.
+bool is_door(const App& app) {
+  return !app.desk.more_open && ImGui::GetContentRegionAvail().x < kSideBySide;
+}
 
 const sim::net::ConnectionView* end_of(const sim::net::NetView& view, sim::net::Address local,
                                        sim::net::Address remote) {
@@ -40,14 +47,6 @@ bool is_replaced(const std::vector<Flow>& flows, size_t place, uint64_t position
 std::string bytes_text(uint64_t bytes) {
   constexpr uint64_t kMany = 10'000;
   return bytes < kMany ? grouped(bytes) : grouped((bytes + 512) / 1024) + "k";
-}
-
-/// Three digits of it; the rest says nothing.
-std::string rtt_text(engine::Duration rtt) {
-  if (rtt.ns == 0) return {};
-  int64_t unit = 1;
-  while (rtt.ns / unit >= 1000) unit *= 10;
-  return clock_text({(rtt.ns + unit / 2) / unit * unit});
 }
 
 /// Both ends' figures in one.
@@ -87,7 +86,7 @@ Figures figures_of(const sim::net::NetView& view, const Flow& flow, bool replace
   figures.window = bytes_text(busy->congestion_window);
   figures.in_flight = bytes_text((client == nullptr ? 0 : client->in_flight) +
                                  (server == nullptr ? 0 : server->in_flight));
-  figures.rtt = rtt_text(busy->smoothed_rtt);
+  if (busy->smoothed_rtt.ns > 0) figures.rtt = rough_time(busy->smoothed_rtt);
   figures.repeated = grouped((client == nullptr ? 0 : client->retransmissions) +
                              (server == nullptr ? 0 : server->retransmissions));
   if (client != nullptr) figures.details = details_of(place_name(view, flow.client), *client);
@@ -122,7 +121,9 @@ void flow_table(App& app, const std::vector<size_t>& shown) {
   const Session& session = app.session();
   const sim::net::NetView& view = session.network();
   const auto& flows = session.conversations().flows();
-  ui::Table table("connections.table", "Connections", kColumns);
+  const bool is_narrow = is_door(app);
+  ui::Table table("connections.table", "Connections",
+                  is_narrow ? std::span<const ui::Column>(kColumns, 2) : kColumns);
   for (const size_t place : shown) {
     const Flow& flow = flows[place];
     const Figures figures = figures_of(view, flow, is_replaced(flows, place, session.position()));
@@ -131,6 +132,7 @@ void flow_table(App& app, const std::vector<size_t>& shown) {
     name_cell(app, table, place,
               place_name(view, flow.client) + kArrow + place_name(view, flow.server), figures);
     table.text_cell(figures.state, figures.is_open ? colors.running : colors.faint);
+    if (is_narrow) continue;
     table.text_cell(figures.window, colors.text, ui::Face::kMono);
     table.text_cell(figures.in_flight, colors.text, ui::Face::kMono);
     table.text_cell(figures.rtt, colors.text, ui::Face::kMono);
@@ -158,7 +160,9 @@ std::string short_words(const Flow& flow, const FlowPacket& packet,
 }
 
 void choose_packet(App& app, size_t place) {
-  app.later([place](App& a) { a.selection.packet = place; });
+  app.later([place](App& a) {
+    a.select({.flow = a.session().conversations().seat_of(place).flow, .packet = place});
+  });
 }
 
 void mirror_packets(App& app, const Flow& flow, size_t count, size_t chosen) {
@@ -207,7 +211,7 @@ void draw_packet_row(App& app, const Flow& flow, const FlowPacket& packet, ImVec
     draw_packet(look, {at.x + 33, middle}, 10, flies ? 1 : 0.75F);
   }
   const float line = ui::text_size("x", {ui::Face::kBody, 12.5F}).y;
-  const std::string words = short_words(flow, packet, *entry.packet);
+  const std::string words = tr_parts(cargo_of(flow, packet, entry).words);
   ui::draw_text({at.x + 44, std::floor(middle - line * 0.5F)},
                 flies ? words + " \xE2\x80\xA6" : words, {ui::Face::kBody, 12.5F},
                 dropped ? colors.failed
@@ -243,7 +247,39 @@ void draw_packets(App& app, const Flow& flow, size_t count, size_t chosen) {
   }
 }
 
-void chosen_flow(App& app, const Flow& flow) {
+/// Where there is little room: the bytes at once, below buttons that lead through the packets.
+void one_packet(App& app, const Flow& flow, size_t count, size_t chosen) {
+  const ImVec2 size(36, ui::kControlHeight);
+  const size_t number = app.selection.flow;
+  app.later_if(ui::button("packets.all", {.label = "All packets"}),
+               [number](App& a) { a.select({.flow = number}); });
+  ImGui::SameLine(0, 6);
+  if (ui::icon_button("packets.before", ui::Icon::kStepBack, "The packet before", size, {},
+                      chosen > 0)) {
+    choose_packet(app, flow.packets[chosen - 1].place);
+  }
+  ImGui::SameLine(0, 2);
+  if (ui::icon_button("packets.next", ui::Icon::kStepForward, "The next packet", size, {},
+                      chosen + 1 < count)) {
+    choose_packet(app, flow.packets[chosen + 1].place);
+  }
+  const CapturedPacket& entry = app.session().capture().packets()[flow.packets[chosen].place];
+  const sim::net::NetView& view = app.session().network();
+  ImGui::SameLine(0, 8);
+  ui::draw_text(
+      ImGui::GetCursorScreenPos() + ImVec2(0, 7),
+      machine_name(view, entry.packet->from) + kArrow + machine_name(view, entry.packet->to),
+      ui::kStrong, colors.muted, ImGui::GetContentRegionAvail().x);
+  ImGui::NewLine();
+  ImGui::BeginChild("connections.bytes");
+  ui::title("packets.title", tr_parts(cargo_of(flow, flow.packets[chosen], entry).words),
+            ui::kTitleSize);
+  packet_bytes(app, flow, flow.packets[chosen]);
+  ImGui::EndChild();
+}
+
+/// `is_alone`: no list of connections stands above it.
+void chosen_flow(App& app, const Flow& flow, bool is_alone) {
   const size_t count = flow.packets_until(app.session().position(), app.session().capture());
   if (count == 0) return;
   size_t chosen = count - 1;
@@ -252,12 +288,14 @@ void chosen_flow(App& app, const Flow& flow) {
   }
   mirror_packets(app, flow, count, chosen);
   if (!ui::visible()) return packet_bytes(app, flow, flow.packets[chosen]);
+  if (is_alone) return one_packet(app, flow, count, chosen);
   const float room = ImGui::GetContentRegionAvail().x;
-  const float left = ImClamp(room * 0.33F, 150.0F, 330.0F);
+  const float left = is_door(app) ? room : ImClamp(room * 0.33F, 150.0F, 330.0F);
   const float height = std::max(ImGui::GetContentRegionAvail().y, 90.0F);
   ImGui::BeginChild("connections.packets", {left, height});
   draw_packets(app, flow, count, chosen);
   ImGui::EndChild();
+  if (left == room) return;
   ImGui::SameLine(0, 14);
   ImGui::BeginChild("connections.bytes", {0, height});
   packet_bytes(app, flow, flow.packets[chosen]);
@@ -279,8 +317,10 @@ void web::panels::connections(App& app) {
   }
   if (shown.size() > kFlowsMax) shown.erase(shown.begin(), shown.end() - kFlowsMax);
   const Selection& chosen = app.selection;
-  const bool is_shown = std::find(shown.begin(), shown.end(), chosen.flow) != shown.end();
+  const bool is_shown = chosen.flow <= shown.back();
   const size_t flow = is_shown ? chosen.flow : shown.back();
+  if (is_shown && chosen.packet != SIZE_MAX && is_door(app))
+    return chosen_flow(app, flows[flow], true);
   if (ui::visible()) {
     // Room for a few connections; more scroll.
     const float header = 24 + 2 * ImGui::GetStyle().CellPadding.y;
@@ -293,5 +333,5 @@ void web::panels::connections(App& app) {
   } else {
     flow_table(app, shown);
   }
-  chosen_flow(app, flows[flow]);
+  chosen_flow(app, flows[flow], false);
 }

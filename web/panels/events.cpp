@@ -2,14 +2,15 @@
 //
 // The events of the present step are marked, those after it (known from an earlier visit) pale. A
 // click goes to the event's step. Hovering shows what caused it. Only rows in sight are put into
-// words.
+// words. While words are typed, the steps that say them take the place of the events.
 
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
+#include "web/app/find.h"
 #include "web/panels/panels.h"
-#include "web/run/query.h"
+#include "web/run/captions.h"
 
 namespace web::panels::events_panel {
 namespace {
@@ -50,40 +51,55 @@ void mirror_rows(App& app, uint64_t last) {
   }
 }
 
-/// On to the next event that the words mean, or back to the one before, as far as that is recorded.
-void find(App& app, const std::string& words, bool forward) {
-  const Query query(words);
+/// What is typed, and where the run has said it so far.
+struct Searching {
+  std::string words;
+  std::string searched;
+  uint64_t hash = 0;  // of the history that was searched
+  std::vector<Finding> found;
+};
+
+void list_findings(App& app, Searching& state) {
+  constexpr uint64_t kStepsBack = 10'000;
   const Session& session = app.session();
-  if (query.empty()) return;
-  if (forward) {
-    const auto is_meant = [query](const Session& s) {
-      return s.has_just([&](const engine::TraceLog::Placed& placed) {
-        return query.matches(engine::event_text(placed.event, s.names()));
-      });
-    };
-    app.player.find(is_meant, "Nothing like that follows in this run.");
-    return;
+  const uint64_t position = session.position();
+  if (state.searched != state.words || state.hash != session.hash()) {
+    state.found = search(session, Query(state.words), position - std::min(position, kStepsBack) + 1,
+                         position);
+    state.searched = state.words;
+    state.hash = session.hash();
   }
-  constexpr uint64_t kLookedAt = 300'000;
-  const engine::TraceLog& log = session.world().trace();
-  const uint64_t end = log.first_event_of(session.position());
-  uint64_t found = UINT64_MAX;
-  log.for_each(end > kLookedAt ? end - kLookedAt : 0, end, [&](const auto& placed) {
-    if (query.matches(engine::event_text(placed.event, session.names()))) found = placed.step;
-    return true;
-  });
-  if (found == UINT64_MAX) {
-    app.notices.say("Nothing like that has happened before.");
-  } else {
-    app.player.seek(found);
+  const std::string count = grouped(state.found.size());
+  ui::note("events.count", position > kStepsBack
+                               ? "Found lately: " + count + ". Enter plays on to the next."
+                               : "Found so far: " + count + ". Enter plays on to the next.");
+  const ui::Region list("events.found", "Found, newest first", ui::Role::kList);
+  for (size_t i = 0; i < state.found.size() && i < kMirrored; ++i) {
+    const Finding& finding = state.found[state.found.size() - 1 - i];
+    const std::string id = "found." + std::to_string(finding.step);
+    const std::string words = tr_parts(finding.sentence);
+    bool is_clicked = ui::mirrored_item(id, words, finding.step == position);
+    if (ui::visible()) {
+      constexpr float kStep = 54;
+      const float width = ImGui::GetContentRegionAvail().x;
+      const ui::Spot row =
+          ui::spot(id, {width, ui::paragraph_height(width - kStep, words) + 6},
+                   {.chosen = finding.step == position ? 0.12F : 0, .hover = 0.6F});
+      ui::draw_text(row.at + ImVec2(4, 5), grouped(finding.step), ui::kSmallMono, colors.muted);
+      ui::draw_paragraph(row.at + ImVec2(kStep, 3), width - kStep, words, colors.text);
+      is_clicked = is_clicked || row.is_clicked;
+    }
+    app.later_if(is_clicked, [finding](App& a) { go_to(a, finding); });
   }
 }
 
-void search_row(App& app) {
-  static std::string words;
+void search_row(App& app, std::string& words) {
   constexpr float kButtons = 2 * 32 + 8;
   const float width = ui::visible() ? ImGui::GetContentRegionAvail().x - kButtons : 200;
-  ui::search_field("events.search", "Find an event, such as: lock main", words, width);
+  ui::search_field("events.search",
+                   app.session().has_network() ? "Find words, such as: deadline, lost, 404"
+                                               : "Find an event, such as: lock main",
+                   words, width);
   const bool is_entered = ui::is_entered("events.search");
   if (ui::visible()) ImGui::SameLine(0, 6);
   const ImVec2 size(32, ui::kControlHeight);
@@ -93,7 +109,7 @@ void search_row(App& app) {
   const bool on = ui::icon_button("events.next", ui::Icon::kStepForward, "Play to the next one",
                                   size, {}, !words.empty());
   if (!back && !on && !is_entered) return;
-  app.later([text = words, back](App& a) { find(a, text, !back); });
+  app.later([text = words, back](App& a) { (back ? find_words_before : find_words)(a, text); });
 }
 
 void draw_row(App& app, const engine::EventLine& line, ImVec2 at, float width, bool first_of_step) {
@@ -178,8 +194,15 @@ void web::panels::events(App& app) {
   using namespace events_panel;
   const uint64_t known = app.session().history().events();
   const uint64_t present = app.session().events();
-  search_row(app);
+  static Searching searching;
+  search_row(app, searching.words);
   mirror_rows(app, present);
+  if (!Query(searching.words).empty() && !app.player.is_moving()) {
+    if (!ui::visible()) return list_findings(app, searching);
+    ImGui::BeginChild("events.findings");
+    list_findings(app, searching);
+    return ImGui::EndChild();
+  }
   if (!ui::visible()) return;
   ImGui::BeginChild("events.rows");
   draw_rows(app, known, present);

@@ -12,8 +12,8 @@ namespace web::panels::packet_bytes_panel {
 namespace {
 
 constexpr float kLine = 16.0F;
-constexpr float kMonoSize = 12.0F;
-constexpr size_t kHexRowsMax = 6;
+constexpr float kMonoSize = 14.0F;
+constexpr size_t kHexRowsMax = 3;
 constexpr size_t kMirroredMax = 80;
 
 /// A range of the packet's bytes with its meaning. An empty range: a detail of the one before.
@@ -99,7 +99,7 @@ struct Columns {
 Columns columns_for(float width) {
   Columns columns;
   const float letter = ui::text_size("0", {ui::Face::kMono, kMonoSize}).x;
-  columns.bytes_in_row = width > 350 ? 8 : 4;
+  columns.bytes_in_row = width > 460 ? 8 : 4;
   columns.hex = letter * 4 + 12;
   columns.words = columns.hex + letter * (static_cast<float>(columns.bytes_in_row) * 3 - 1) + 16;
   columns.words_width = std::max(width - columns.words, 60.0F);
@@ -113,7 +113,7 @@ void draw_row(const Row& row, const std::string& wire, const Columns& columns, b
   const size_t rows = std::min(rows_needed, kHexRowsMax);
   float height = static_cast<float>(rows) * kLine;
   {
-    const ui::Letters letters({ui::Face::kBody, 13}, colors.text);
+    const ui::Letters letters({ui::Face::kBody, 15}, colors.text);
     height = std::max(height, ui::paragraph_height(columns.words_width, row.text)) + 5;
     if (shaded) {
       canvas().AddRectFilled(at - ImVec2(6, 0),
@@ -181,10 +181,10 @@ void web::panels::packet_bytes(App& app, const Flow& flow, const FlowPacket& pac
       "sent at " + clock_text(entry.packet->sent_at) + ", " + fate_words(entry, session.position());
   if (packet.is_repeated) words += "; sent before";
   if (entry.is_cut_short) words += "; only its first bytes were kept";
-  ui::paragraph(ui::tr_report(words), ui::kSmall, colors.muted);
+  ui::paragraph(ui::tr_report(words), ui::kPlain, colors.muted);
   const Columns columns = columns_for(ImGui::GetContentRegionAvail().x - 4);
   for (const Section& section : sections) {
-    ui::write(ui::tr(section.title), ui::kSmallStrong, colors.muted);
+    ui::write(ui::tr(section.title), ui::kStrong, colors.muted);
     bool shaded = false;
     for (const Row& row : section.rows) draw_row(row, wire, columns, shaded = !shaded);
     ImGui::Dummy({1, 3});

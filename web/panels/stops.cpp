@@ -54,7 +54,8 @@ void new_stop(App& app) {
 
 void stops(App& app) {
   ui::note("stops.about",
-           "Playing stops when an event, a printed line or an object of the cluster says all of "
+           "Playing stops when an event, a packet, a call, a printed line or an object of the "
+           "cluster says all of "
            "these words. -word: must not be there.");
   new_stop(app);
   for (size_t i = 0; i < app.player.stops().size(); ++i) {

@@ -34,12 +34,6 @@ struct Shown {
 /// The packets of one direction that are on their way: their share of it, and place in the capture.
 using Train = std::vector<std::pair<double, size_t>>;
 
-double share_of_way(const sim::net::PacketView& packet, double now_ns) {
-  const auto sent = static_cast<double>(packet.sent_at.ns);
-  const auto length = static_cast<double>((packet.due - packet.sent_at).ns);
-  return length <= 0 ? 0 : std::clamp((now_ns - sent) / length, 0.0, 1.0);
-}
-
 /// Those too close to each other are moved on, so that each can be seen.
 void place_train(const NetworkMap& map, std::pair<uint32_t, uint32_t> ends, Train& train,
                  std::vector<Shown>& out) {
@@ -83,13 +77,6 @@ std::vector<Shown> packets_shown(App& app, const NetworkMap& map) {
   std::vector<Shown> out;
   for (auto& [ends, train] : trains) place_train(map, ends, train, out);
   return out;
-}
-
-/// How far it came.
-float share_when_dropped(sim::net::Drop reason) {
-  using sim::net::Drop;
-  const bool has_left = reason != Drop::kQueueFull && reason != Drop::kNoSuchAddress;
-  return reason == Drop::kLoss ? 0.5F : reason == Drop::kCut ? 0.43F : has_left ? 0.96F : 0.04F;
 }
 
 std::vector<Shown> drops_shown(const Session& session, const NetworkMap& map) {
@@ -142,12 +129,8 @@ std::string link_id(const sim::net::NetView& view, const MapLink& link) {
 }
 
 void show_packet(App& app, size_t place) {
-  const auto& flows = app.session().conversations().flows();
-  for (size_t i = 0; i < flows.size(); ++i) {
-    for (const FlowPacket& packet : flows[i].packets) {
-      if (packet.place == place) app.select({.flow = i, .packet = place}, "connections");
-    }
-  }
+  app.select({.flow = app.session().conversations().seat_of(place).flow, .packet = place},
+             "connections");
 }
 
 ImVec2 middle_of(const NetworkMap& map, const MapLink& link) {

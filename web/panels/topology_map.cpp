@@ -66,6 +66,18 @@ void place_members(NetworkMap& map, const std::vector<uint32_t>& machines, const
   }
 }
 
+/// Side by side where there is room for the links between them, else one below the other.
+void place_row(NetworkMap& map, const std::vector<uint32_t>& row, const ui::Rect& box) {
+  constexpr float kLinkMost = 220;
+  const auto links = static_cast<float>(row.size() - 1);
+  const ImVec2 free = (box.GetSize() - map.node_size * (links + 1)) / links;
+  const ImVec2 step = free.x >= free.y ? ImVec2(map.node_size.x + std::min(free.x, kLinkMost), 0)
+                                       : ImVec2(0, map.node_size.y + std::min(free.y, kLinkMost));
+  for (size_t i = 0; i < row.size(); ++i) {
+    map.centers[row[i] - 1] = box.GetCenter() + step * (static_cast<float>(i) - links / 2);
+  }
+}
+
 /// How many columns make the boxes of zones least stretched.
 size_t columns_for(size_t zones, ImVec2 size) {
   size_t best = 1;
@@ -81,7 +93,7 @@ size_t columns_for(size_t zones, ImVec2 size) {
   return best;
 }
 
-std::vector<MapLink> links_of(const Session& session) {
+std::vector<MapLink> links_of(const Session& session, const std::vector<uint32_t>& row) {
   const sim::net::NetView& view = session.network();
   std::set<std::pair<uint32_t, uint32_t>> pairs;
   std::set<std::pair<uint32_t, uint32_t>> cut_pairs;
@@ -91,10 +103,11 @@ std::vector<MapLink> links_of(const Session& session) {
     for (uint32_t b = a + 1; b <= count; ++b) {
       const sim::net::MachineView& from = view.machines[a - 1];
       const sim::net::MachineView& to = view.machines[b - 1];
-      if (count <= kAllLinkedUpTo) pairs.emplace(a, b);
+      if (count <= kAllLinkedUpTo && row.empty()) pairs.emplace(a, b);
       if (view.cut(from, to) != nullptr || view.cut(to, from) != nullptr) cut_pairs.emplace(a, b);
     }
   }
+  for (size_t i = 1; i < row.size(); ++i) pairs.emplace(std::minmax(row[i - 1], row[i]));
   for (const Flow& flow : session.conversations().flows()) {
     if (flow.client_machine == 0 || flow.server_machine == 0 ||
         flow.client_machine == flow.server_machine || flow.client_machine > count ||
@@ -110,17 +123,6 @@ std::vector<MapLink> links_of(const Session& session) {
   std::vector<MapLink> links;
   for (const auto& [a, b] : pairs) links.push_back({a, b});
   return links;
-}
-
-void dashed(ImVec2 from, ImVec2 to, ImU32 color, float thickness) {
-  const float length = std::hypot(to.x - from.x, to.y - from.y);
-  if (length < 1) return;
-  const ImVec2 unit = (to - from) / length;
-  constexpr float kDash = 5.0F;
-  for (float at = 0; at < length; at += 2 * kDash) {
-    canvas().AddLine(from + unit * at, from + unit * std::min(at + kDash, length), color,
-                     thickness);
-  }
 }
 
 constexpr float kSmallWords = 11.5F;
@@ -164,7 +166,8 @@ NetworkMap lay_out(const Session& session, const ui::Rect& area) {
   const std::vector<ZoneMembers> zones = zones_of(view);
   NetworkMap map;
   map.centers.resize(view.machines.size());
-  map.links = links_of(session);
+  const std::vector<uint32_t> row = view.row();
+  map.links = links_of(session, row);
   const ImVec2 size = area.GetSize();
   const size_t columns = columns_for(zones.size(), size);
   const size_t rows = (zones.size() + columns - 1) / columns;
@@ -173,6 +176,12 @@ NetworkMap lay_out(const Session& session, const ui::Rect& area) {
   for (const ZoneMembers& zone : zones) most = std::max(most, zone.machines.size());
   const float widest = size.x / static_cast<float>(columns) / (most > 3 ? 2.4F : 1.4F);
   map.node_size = {ImClamp(widest, 64.0F, 124.0F), many && size.y < 300 ? 32.0F : 42.0F};
+  // A line that passes a machine by would run through it.
+  if (zones.size() == 1 && row.size() > 2 && row.size() <= kAllLinkedUpTo &&
+      map.links.size() < row.size()) {
+    place_row(map, row, area);
+    return map;
+  }
   const ImVec2 step((size.x + kZoneGap) / static_cast<float>(columns),
                     (size.y + kZoneGap) / static_cast<float>(rows));
   for (size_t i = 0; i < zones.size(); ++i) {
@@ -261,7 +270,7 @@ void draw_link(const sim::net::NetView& view, const NetworkMap& map, const MapLi
   if (cut.empty()) {
     canvas().AddLine(from, to, hovered ? colors.muted : colors.pressed, hovered ? 2.4F : 1.6F);
   } else {
-    dashed(from, to, colors.failed, hovered ? 2.4F : 1.6F);
+    ui::draw_dashed(from, to, colors.failed, hovered ? 2.4F : 1.6F);
     draw_drop((from + to) * 0.5F, 13, 1);
   }
   if (!with_words) return;

@@ -38,7 +38,7 @@ struct NetworkMap {
   [[nodiscard]] std::pair<ImVec2, ImVec2> line(uint32_t from, uint32_t to, float aside) const;
 };
 
-/// Machines that exchange packets by `position` are linked, and where there are few, all are.
+/// Machines that exchange packets are linked; so are the neighbours of a row, or else all of a few.
 NetworkMap lay_out(const Session& session, const ui::Rect& area);
 
 /// `looked_at`: the story points it out.

@@ -9,6 +9,7 @@
 
 #include "web/looks/packet_look.h"
 #include "web/panels/panels.h"
+#include "web/run/cargo.h"
 
 namespace web::panels::waterfall_panel {
 namespace {
@@ -26,7 +27,6 @@ struct Bar {
   int64_t reached = -1;   // all of the request had arrived
   int64_t answered = -1;  // the response's first byte was sent
   int64_t end = -1;       // all of the response had arrived
-  size_t packet = 0;      // in which it begins
 
   [[nodiscard]] bool is_done() const { return end >= 0; }
 };
@@ -60,10 +60,11 @@ std::vector<Bar> bars_of(const Session& session) {
       if (exchange.response_end > 0) {
         bar.end = known(flow.arrived_mark(Side::kServer, exchange.response_end), now);
       }
-      for (const FlowPacket& packet : flow.packets) {
-        if (packet.side != Side::kClient || packet.length == 0) continue;
-        bar.packet = packet.place;
-        if (packet.offset + packet.length > exchange.request_begin) break;
+      if (exchange.reset_end > 0) {
+        bar.end = known(exchange.reset_by == Side::kClient
+                            ? flow.sent_mark(Side::kClient, exchange.reset_end - 1)
+                            : flow.arrived_mark(Side::kServer, exchange.reset_end),
+                        now);
       }
       bars.push_back(bar);
       if (bars.size() >= kRowsMax) return bars;
@@ -86,8 +87,8 @@ std::string bar_words(const Session& session, const Bar& bar) {
   if (bar.reached >= 0) words += ", there at " + clock_text({bar.reached});
   if (bar.answered >= 0) {
     words += ", answered at " + clock_text({bar.answered});
-    if (!exchange.response.empty()) words += " with " + exchange.response;
   }
+  if (bar.is_done() && !exchange.response.empty()) words += " with " + exchange.response;
   if (bar.is_done()) {
     words += ", done at " + clock_text({bar.end}) + " after " + clock_text({bar.end - bar.begin});
   } else {
@@ -97,7 +98,11 @@ std::string bar_words(const Session& session, const Bar& bar) {
 }
 
 void show(App& app, const Bar& bar) {
-  app.later([bar](App& a) { a.select({.flow = bar.flow, .packet = bar.packet}, "connections"); });
+  const Flow& flow = app.session().conversations().flows()[bar.flow];
+  const size_t packet =
+      flow.packet_with(Side::kClient, flow.decoding.exchanges[bar.exchange].request_begin);
+  app.later(
+      [bar, packet](App& a) { a.select({.flow = bar.flow, .packet = packet}, "connections"); });
 }
 
 void mirror_bars(App& app, const std::vector<Bar>& bars) {
@@ -151,7 +156,7 @@ void part(const Axis& axis, int64_t from, int64_t to, float top, ImU32 color) {
 void draw_bar(const Session& session, const Axis& axis, const Bar& bar, float y) {
   const Exchange& exchange =
       session.conversations().flows()[bar.flow].decoding.exchanges[bar.exchange];
-  const int64_t now = session.now().ns;
+  const int64_t now = bar.is_done() ? bar.end : session.now().ns;
   const float top = y + 5;
   const int64_t reached = bar.reached >= 0 ? bar.reached : bar.answered >= 0 ? bar.answered : now;
   part(axis, bar.begin, reached, top, colors.ready);
@@ -160,7 +165,7 @@ void draw_bar(const Session& session, const Axis& axis, const Bar& bar, float y)
          ui::faded(colors.waiting, 0.85F));
   }
   const ImU32 end_color = exchange.failed ? colors.failed : colors.good;
-  if (bar.answered >= 0) part(axis, bar.answered, bar.is_done() ? bar.end : now, top, end_color);
+  if (bar.answered >= 0) part(axis, bar.answered, now, top, end_color);
   if (!bar.is_done()) {
     // An open end.
     const float x = axis.x(now);
@@ -205,7 +210,7 @@ void draw_row(App& app, const Axis& axis, const Bar& bar, ImVec2 at, float names
   const ui::Spot row = ui::spot(id, {axis.right - at.x, kRow}, {.hover = 0.5F, .rounding = 4});
   if (row.is_clicked) show(app, bar);
   if (row.is_hovered) ui::tooltip(bar_words(session, bar));
-  ui::draw_text(at + ImVec2(12, 4), flow.decoding.exchanges[bar.exchange].request,
+  ui::draw_text(at + ImVec2(12, 4), request_name(flow, flow.decoding.exchanges[bar.exchange]),
                 {ui::Face::kBody, 13}, colors.text, names - 20);
   draw_bar(session, axis, bar, at.y);
 }

@@ -1,1 +1,1 @@
-orrery_room(PRECOMPILED <imgui_internal.h> DEPS web/ui sim/scenario sim/k8s/view third_party::zlib)
+orrery_room(PRECOMPILED <imgui_internal.h> DEPS web/ui sim/grpc sim/scenario sim/k8s/view third_party::zlib)

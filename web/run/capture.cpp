@@ -3,13 +3,58 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/view/context_view.h"
+#include "engine/world/object.h"
+
 namespace web {
 
 using engine::EventKind;
 using sim::net::Drop;
 using sim::net::PacketView;
 
-void Capture::catch_up(const engine::World& world) {
+void Capture::catch_up(const engine::World& world, bool has_network) {
+  step_ = world.state().step;
+  if (call_notes_.size() < kNotesMax) sim::grpc::append_notes_of_step(world, call_notes_);
+  if (has_network) return read_network(world);
+  world.trace().read_on(read_to_, [&](const auto& placed) { note_context(world, placed.event); });
+}
+
+void Capture::note_context(const engine::World& world, const engine::Event& event) {
+  const bool is_new = event.kind == EventKind::kCreate &&
+                      static_cast<engine::ObjectKind>(event.arg) == engine::ObjectKind::kContext;
+  if ((!is_new && event.kind != EventKind::kCancel) || contexts_.size() >= kNotesMax) return;
+  if (auto view = engine::look_at_context(world, event.subject)) {
+    contexts_.push_back({step_, std::move(*view)});
+  }
+}
+
+void Capture::note_incident(const engine::World& world, const engine::TraceLog::Placed& placed) {
+  constexpr size_t kPrintedMax = 120;
+  const engine::Event& event = placed.event;
+  const auto note = [&](Incident::Kind kind, uint32_t machine, std::string_view text = {}) {
+    if (incidents_.size() >= kNotesMax || placed.step == 0) return;
+    incidents_.push_back({placed.step, placed.at, kind, machine, std::string(text)});
+  };
+  if (event.kind == EventKind::kNodeCrash) note(Incident::kCrashed, event.subject);
+  if (event.kind == EventKind::kNodeStart) note(Incident::kBooted, event.subject);
+  if (event.kind == EventKind::kNodePause) {
+    note(event.aux != 0 ? Incident::kPaused : Incident::kResumed, event.subject);
+  }
+  if (event.kind == EventKind::kLinkChange) {
+    const Incident::Kind passage = event.subject == 0 ? Incident::kCut : Incident::kMended;
+    note(event.aux != 0 ? Incident::kLinkChanged : passage, 0);
+  }
+  // All that a step prints is taken at its first output.
+  if (event.kind != EventKind::kOutput) return;
+  if (!incidents_.empty() && incidents_.back().step == placed.step) return;
+  world.output().for_each_of(placed.step, [&](const auto& chunk, std::string_view text) {
+    if (!engine::is_terminal(chunk.stream)) return;
+    note(Incident::kPrinted, sim::net::machine_of_process(world, chunk.process),
+         text.substr(0, std::min(text.find('\n'), kPrintedMax)));
+  });
+}
+
+void Capture::read_network(const engine::World& world) {
   std::vector<Send> sends;
   // The last packet sent, as long as only choices about it have followed; the one that arrived.
   bool may_be_lost = false;
@@ -43,19 +88,20 @@ void Capture::catch_up(const engine::World& world) {
       case EventKind::kChoice:
         return;
       default:
+        note_incident(world, placed);
         break;
     }
     may_be_lost = false;
   });
-  step_ = world.state().step;
   if (!sends.empty()) add_sent(world, sends);
 }
 
-void Capture::add(PacketView packet, uint64_t step) {
+void Capture::add(PacketView packet, bool is_twin) {
   if (full()) return;
   changes_.push_back({packets_.size(), false});
   CapturedPacket entry;
-  entry.sent_step = step;
+  entry.sent_step = step_;
+  entry.is_twin = is_twin;
   bytes_ += packet.wire.size();
   if (bytes_ > kBytesMax && packet.wire.size() > kSnapBytes) {
     packet.wire.resize(kSnapBytes);
@@ -64,7 +110,7 @@ void Capture::add(PacketView packet, uint64_t step) {
   if (packet.lost) {
     entry.fate = CapturedPacket::Fate::kDropped;
     entry.reason = *packet.lost;
-    entry.end_step = step;
+    entry.end_step = step_;
     entry.end_at = packet.sent_at;
   } else {
     open_.push_back(packets_.size());
@@ -82,12 +128,12 @@ void Capture::add_sent(const engine::World& world, const std::vector<Send>& send
     };
     const auto found = std::find_if(seen.begin(), seen.end(), is_it);
     if (found == seen.end()) continue;
-    add(std::move(*found), step_);
+    add(std::move(*found), false);
     seen.erase(found);
   }
   // What the links have doubled.
   for (PacketView& twin : seen) {
-    if (!twin.lost) add(std::move(twin), step_);
+    if (!twin.lost) add(std::move(twin), true);
   }
 }
 
@@ -126,10 +172,14 @@ Capture Capture::until(const engine::TraceLog::Place& place) const {
     past.open_.push_back(past.packets_.size() - 1);
   }
   for (const Change& change : changes_) {
-    const CapturedPacket& entry = packets_[change.place];
-    const uint64_t step = change.is_end ? entry.end_step : entry.sent_step;
-    if (step <= position) past.changes_.push_back(change);
+    if (step_of(change) <= position) past.changes_.push_back(change);
   }
+  const auto copy_past = [position](const auto& all, auto& copies) {
+    for (size_t i = 0; i < all.size() && all[i].step <= position; ++i) copies.push_back(all[i]);
+  };
+  copy_past(incidents_, past.incidents_);
+  copy_past(call_notes_, past.call_notes_);
+  copy_past(contexts_, past.contexts_);
   past.read_to_ = place;
   past.step_ = position;
   return past;

@@ -4,7 +4,9 @@
 // sent or lost out of the world; later steps tell what became of each. Entries carry the steps at
 // which they were sent and ended, so any earlier position can be shown without reading again. A
 // branch has its own capture, which begins as a copy of its past. Bounded: beyond kBytesMax only
-// the headers are kept, beyond kPacketsMax nothing, and it says so. Does not: touch the world.
+// the headers are kept, beyond kPacketsMax nothing, and it says so. Beside the packets it keeps
+// what else can be read only right after its step: incidents, notes of calls, and contexts, up to
+// kNotesMax of each. Does not: touch the world.
 
 #pragma once
 
@@ -14,7 +16,9 @@
 #include <string>
 #include <vector>
 
+#include "engine/view/view.h"
 #include "engine/world/world.h"
+#include "sim/grpc/call_notes.h"
 #include "sim/net/net_view.h"
 
 namespace web {
@@ -30,6 +34,7 @@ struct CapturedPacket {
   Fate fate = Fate::kInFlight;
   sim::net::Drop reason{};  // of a dropped one
   bool is_cut_short = false;
+  bool is_twin = false;  // the link made it, as a copy of another
 
   [[nodiscard]] bool in_flight_at(uint64_t position) const {
     return sent_step <= position && position < end_step;
@@ -40,8 +45,35 @@ struct CapturedPacket {
   }
 };
 
+/// What happened to a machine, or to the links.
+struct Incident {
+  enum Kind : uint8_t {
+    kPrinted,
+    kCrashed,
+    kBooted,
+    kPaused,
+    kResumed,
+    kCut,
+    kMended,
+    kLinkChanged
+  };
+
+  uint64_t step = 0;
+  engine::Instant at;
+  Kind kind = kPrinted;
+  uint32_t machine = 0;   // 0: of links
+  std::string text = {};  // the beginning of what was printed
+};
+
+/// A context after the step that made or ended it.
+struct CapturedContext {
+  uint64_t step = 0;
+  engine::ContextView view;
+};
+
 class Capture {
  public:
+  static constexpr size_t kNotesMax = 100'000;
   static constexpr size_t kPacketsMax = 300'000;
   static constexpr size_t kBytesMax = size_t{64} << 20;
   /// What is kept of a packet beyond that.
@@ -49,7 +81,7 @@ class Capture {
 
   /// Reads what the step just taken has done. REQUIRES: called after each step, on the branch that
   /// this is of.
-  void catch_up(const engine::World& world);
+  void catch_up(const engine::World& world, bool has_network);
   /// The step it has read.
   [[nodiscard]] uint64_t steps() const { return step_; }
   /// What a branch that forks at `place` shares of it.
@@ -65,6 +97,13 @@ class Capture {
     bool is_end;  // its fate became known; else it was sent, and perhaps lost at once
   };
   [[nodiscard]] const std::vector<Change>& changes() const { return changes_; }
+  [[nodiscard]] uint64_t step_of(const Change& change) const {
+    return change.is_end ? packets_[change.place].end_step : packets_[change.place].sent_step;
+  }
+  [[nodiscard]] const std::vector<Incident>& incidents() const { return incidents_; }
+  [[nodiscard]] const std::vector<sim::grpc::CallNote>& call_notes() const { return call_notes_; }
+  /// Only of a run without a network, whose protocols would drown the program's own.
+  [[nodiscard]] const std::vector<CapturedContext>& contexts() const { return contexts_; }
 
  private:
   struct Send {
@@ -73,7 +112,10 @@ class Capture {
     uint64_t hash;
     std::optional<sim::net::Drop> lost;
   };
-  void add(sim::net::PacketView packet, uint64_t step);
+  void read_network(const engine::World& world);
+  void note_incident(const engine::World& world, const engine::TraceLog::Placed& placed);
+  void note_context(const engine::World& world, const engine::Event& event);
+  void add(sim::net::PacketView packet, bool is_twin);
   void add_sent(const engine::World& world, const std::vector<Send>& sends);
   /// The packet that this event tells of has arrived, or was dropped on its way.
   void end(const engine::TraceLog::Placed& placed, std::optional<sim::net::Drop> dropped);
@@ -83,6 +125,9 @@ class Capture {
   engine::TraceLog::Place read_to_;
   uint64_t step_ = 0;
   std::vector<Change> changes_;
+  std::vector<Incident> incidents_;
+  std::vector<sim::grpc::CallNote> call_notes_;
+  std::vector<CapturedContext> contexts_;
   size_t bytes_ = 0;
   size_t last_ended_ = SIZE_MAX;  // the place of what arrived or was dropped last
 };

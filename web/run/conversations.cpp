@@ -47,6 +47,21 @@ const Mark* Flow::arrived_mark(Side side, uint64_t end) const {
   return found == marks.end() ? nullptr : &*found;
 }
 
+uint64_t Flow::arrived_by(Side side, uint64_t position) const {
+  const auto& marks = arrived[index(side)];
+  const auto after =
+      std::ranges::partition_point(marks, [&](const auto& mark) { return mark.step <= position; });
+  return after == marks.begin() ? 0 : after[-1].end;
+}
+
+size_t Flow::packet_with(Side side, uint64_t offset) const {
+  for (const FlowPacket& packet : packets) {
+    const bool reaches = packet.length > 0 && packet.offset + packet.length > offset;
+    if (packet.side == side && reaches) return packet.place;
+  }
+  return SIZE_MAX;
+}
+
 void Conversations::catch_up(const Capture& capture) {
   const auto& changes = capture.changes();
   seats_.resize(capture.packets().size());
@@ -110,6 +125,7 @@ void Conversations::take_sent(const CapturedPacket& entry, size_t place) {
   }
   const uint64_t end = taken.offset + taken.length;
   taken.is_repeated = taken.length > 0 && end <= stream.next;
+  taken.tells_of_gap = !states_[number].streams[index(other(side))].early.empty();
   seats_[place] = {number, flow.packets.size()};
   flow.packets.push_back(taken);
   if (taken.length > 0 && end > stream.next && !packet.is_corrupt) {

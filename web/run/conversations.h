@@ -33,7 +33,8 @@ struct FlowPacket {
   Side side = Side::kClient;
   uint64_t offset = 0;  // of its payload in the stream
   uint32_t length = 0;
-  bool is_repeated = false;  // its bytes were sent before
+  bool is_repeated = false;   // its bytes were sent before
+  bool tells_of_gap = false;  // its sender holds bytes that lie behind missing ones
 };
 
 struct Flow {
@@ -55,6 +56,10 @@ struct Flow {
   /// known.
   [[nodiscard]] const Mark* sent_mark(Side side, uint64_t offset) const;
   [[nodiscard]] const Mark* arrived_mark(Side side, uint64_t end) const;
+  /// How many bytes had arrived without a gap by `position`.
+  [[nodiscard]] uint64_t arrived_by(Side side, uint64_t position) const;
+  /// The place in the capture of the first packet with the byte at `offset`; SIZE_MAX: none.
+  [[nodiscard]] size_t packet_with(Side side, uint64_t offset) const;
 };
 
 class Conversations {
@@ -64,6 +69,12 @@ class Conversations {
 
   /// In the order of their first packets; numbered by their places.
   [[nodiscard]] const std::vector<Flow>& flows() const { return flows_; }
+  /// Where a packet of the capture is among the flows.
+  struct Seat {
+    size_t flow = SIZE_MAX;
+    size_t packet = 0;
+  };
+  [[nodiscard]] Seat seat_of(size_t place) const { return seats_[place]; }
 
  private:
   struct Stream {
@@ -78,10 +89,6 @@ class Conversations {
   struct State {
     Stream streams[2];
     std::unique_ptr<StreamDecoder> decoder;
-  };
-  struct Seat {
-    size_t flow = SIZE_MAX;
-    size_t packet = 0;
   };
   using Key = std::pair<std::pair<sim::net::Address, sim::net::Address>, sim::net::Protocol>;
 

@@ -118,6 +118,14 @@ class PlainDecoder final : public StreamDecoder {
 
 }  // namespace
 
+std::span<const Part> Decoding::parts_in(Side side, uint64_t begin, uint64_t end) const {
+  const std::vector<Part>& all = parts[static_cast<size_t>(side)];
+  const auto first = std::ranges::upper_bound(all, begin, {}, &Part::end);
+  auto last = first;
+  while (begin < end && last != all.end() && last->begin < end) ++last;
+  return {first, last};
+}
+
 size_t header_bytes(std::string_view wire) {
   if (wire.size() < kIpBytes) return wire.size();
   if (number(wire, 9, 1) == kUdp) return std::min(wire.size(), kIpBytes + kUdpBytes);
@@ -165,6 +173,7 @@ std::string preview(std::string_view bytes, size_t most) {
 
 std::unique_ptr<StreamDecoder> decoder_for(Side side, std::string_view first, Decoding& out) {
   if (auto http = http_decoder_for(side, first, out)) return http;
+  if (auto tls = tls_decoder_for(first, out)) return tls;
   return std::make_unique<PlainDecoder>();
 }
 

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,6 +45,8 @@ struct Exchange {
   uint64_t response_begin = 0;  // in the server's direction
   uint64_t response_end = 0;
   bool has_response = false;
+  Side reset_by = Side::kClient;  // if its stream was reset before the response was whole
+  uint64_t reset_end = 0;         // of that frame, in that side's direction
 
   /// The response begins, unless it has before.
   void answer(uint64_t at) {
@@ -52,7 +55,22 @@ struct Exchange {
   }
 };
 
+/// A unit of a protocol, in a word or two: a frame, a record, the head of a message.
+struct Part {
+  /// From what says least to what says most.
+  enum Kind : uint8_t { kBody, kControl, kHead, kFailure };
+
+  Kind kind = kBody;
+  std::string text;
+  uint64_t begin = 0;
+  uint64_t end = 0;
+  size_t exchange = SIZE_MAX;
+  int32_t window_bytes = 0;  // what it takes from its stream's window (below 0), or gives back
+};
+
 struct Decoding {
+  std::vector<Part> parts[2];         // by side
+  uint32_t stream_window[2] = {};     // what each side may send on a new stream of HTTP/2
   std::vector<DecodedLine> lines[2];  // by side
   std::vector<Exchange> exchanges;
   std::string protocol;
@@ -63,6 +81,9 @@ struct Decoding {
   void say(Side side, uint64_t begin, uint64_t end, std::string text) {
     lines[static_cast<size_t>(side)].push_back({begin, end, std::move(text)});
   }
+  void add(Side side, Part part) { parts[static_cast<size_t>(side)].push_back(std::move(part)); }
+  /// Those that have bytes in that range.
+  [[nodiscard]] std::span<const Part> parts_in(Side side, uint64_t begin, uint64_t end) const;
   /// A request begins.
   void ask(uint64_t at, uint32_t stream = 0) {
     exchanges.push_back({.request = "a request", .stream = stream, .request_begin = at});
@@ -86,6 +107,9 @@ std::unique_ptr<StreamDecoder> decoder_for(Side side, std::string_view first, De
 std::unique_ptr<StreamDecoder> http_decoder_for(Side side, std::string_view first, Decoding& out);
 /// Of HTTP/2, with what runs on it.
 std::unique_ptr<StreamDecoder> http2_decoder(Decoding& out);
+
+/// Of TLS; null if `first` begins no handshake.
+std::unique_ptr<StreamDecoder> tls_decoder_for(std::string_view first, Decoding& out);
 
 /// Printable text in quotes, or the first bytes in hexadecimal.
 std::string preview(std::string_view bytes, size_t most = 40);

@@ -68,10 +68,12 @@ class Http1Decoder final : public StreamDecoder {
         const uint64_t begin = at + used.size() - body.size();
         direction.begin = begin + body.size();
         out.say(side, begin, direction.begin, "body: " + preview(body, 72));
+        add_part(side, {Part::kBody, "body", begin}, out);
         return;
       }
       case Parser::Event::end:
         tell_lines(side, out);
+        if (!used.empty()) add_part(side, {Part::kBody, "body", at}, out);
         end_message(side, at + used.size(), out);
         return;
       case Parser::Event::closed:
@@ -84,6 +86,14 @@ class Http1Decoder final : public StreamDecoder {
         }
         return;
     }
+  }
+
+  /// Of the present message, up to what has been told.
+  void add_part(Side side, Part part, Decoding& out) {
+    const size_t exchange = side == Side::kClient ? out.exchanges.size() - 1 : answered_;
+    if (exchange < out.exchanges.size()) part.exchange = exchange;
+    part.end = directions_[static_cast<size_t>(side)].begin;
+    out.add(side, std::move(part));
   }
 
   // One line for each that was sent.
@@ -117,6 +127,7 @@ class Http1Decoder final : public StreamDecoder {
     if (side == Side::kClient) {
       const sim::http::RequestHead& head = direction.parser.request();
       out.exchanges.back().request = head.method + " " + head.target;
+      add_part(side, {Part::kHead, head.method, out.exchanges.back().request_begin}, out);
       methods_.push_back(head.method);
       return;
     }
@@ -128,6 +139,8 @@ class Http1Decoder final : public StreamDecoder {
         (head.reason.empty() ? std::string(sim::http::status_text(head.status)) : head.reason);
     constexpr int kFirstError = 400;
     exchange.failed = head.status >= kFirstError;
+    const Part::Kind kind = exchange.failed ? Part::kFailure : Part::kHead;
+    add_part(side, {kind, exchange.response, exchange.response_begin}, out);
     is_interim_ = head.status < 200 && head.status != 101;
   }
 

@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/grpc/status.h"
+#include "sim/http/message.h"
 #include "sim/http2/frame.h"
 #include "sim/http2/hpack.h"
+#include "sim/text/ascii.h"
 #include "web/run/decode.h"
 
 namespace web {
@@ -30,6 +33,26 @@ std::string_view content_of(const Frame& frame) {
   return content;
 }
 
+/// What the number in a status field is called; empty for other fields.
+std::string status_name(const sim::http2::HeaderFieldView& field) {
+  const int64_t code = sim::text::whole_number(field.value).value_or(-1);
+  if (field.name == ":status") return std::string(sim::http::status_text(static_cast<int>(code)));
+  if (field.name != "grpc-status") return {};
+  const bool is_known = code >= 0 && code < sim::grpc::kCodes;
+  return std::string(
+      code_text(is_known ? static_cast<sim::grpc::Code>(code) : sim::grpc::Code::kUnknown));
+}
+
+/// SETTINGS say what the other side may send. Source: RFC 9113 section 6.5.2.
+void take_settings(Side side, std::string_view payload, Decoding& out) {
+  constexpr size_t kSettingBytes = 6;
+  constexpr uint16_t kInitialWindowSize = 4;
+  for (; payload.size() >= kSettingBytes; payload.remove_prefix(kSettingBytes)) {
+    if (sim::http2::read_u16(payload) != kInitialWindowSize) continue;
+    out.stream_window[static_cast<size_t>(other(side))] = sim::http2::read_u32(payload.substr(2));
+  }
+}
+
 class Http2Decoder final : public StreamDecoder {
  public:
   void feed(Side side, uint64_t offset, std::string_view bytes, Decoding& out) override {
@@ -43,8 +66,10 @@ class Http2Decoder final : public StreamDecoder {
       bytes.remove_prefix(length);
     }
     direction.reader.feed(bytes);
+    direction.unread += bytes;
     Frame frame;
     while (true) {
+      announce(side, out);
       const FrameReader::Status status = direction.reader.next(frame);
       if (status == FrameReader::Status::kNeedMore) return;
       if (status == FrameReader::Status::kTooLarge) {
@@ -54,6 +79,7 @@ class Http2Decoder final : public StreamDecoder {
       }
       const uint64_t begin = direction.at;
       direction.at += sim::http2::kFrameHeaderBytes + frame.payload.size();
+      direction.unread.erase(0, static_cast<size_t>(direction.at - begin));
       out.say(side, begin, direction.at, sim::http2::frame_text(frame));
       take(side, frame, begin, out);
     }
@@ -63,14 +89,45 @@ class Http2Decoder final : public StreamDecoder {
   struct Direction {
     FrameReader reader;
     sim::http2::HpackDecoder headers{kTableMost};
-    std::string block;  // of headers, until it is complete
-    uint64_t at = 0;    // where the next frame begins
+    std::string block;   // of headers, until it is complete
+    uint64_t at = 0;     // where the next frame begins
+    std::string unread;  // from there on
     bool ends_stream = false;
     bool is_lost = false;
   };
   static constexpr uint32_t kTableMost = 4096;
 
+  /// A frame is a part as soon as its header is there: its other packets may be long in coming.
+  void announce(Side side, Decoding& out) {
+    const Direction& direction = directions_[static_cast<size_t>(side)];
+    const std::string_view header = direction.unread;
+    if (header.size() < sim::http2::kFrameHeaderBytes) return;
+    if (!out.parts_in(side, direction.at, direction.at + 1).empty()) return;
+    const uint32_t length = sim::http2::read_u32(header) >> 8;
+    const auto type = static_cast<FrameType>(header[3]);
+    Part part{type == FrameType::kData ? Part::kBody : Part::kControl, frame_type_text(type),
+              direction.at, direction.at + sim::http2::kFrameHeaderBytes + length};
+    const auto place = places_.find(sim::http2::read_u32(header.substr(5)));
+    if (place != places_.end()) part.exchange = place->second;
+    if (type == FrameType::kData) part.window_bytes = -static_cast<int32_t>(length);
+    out.add(side, std::move(part));
+  }
+
+  void take_reset(Side side, const Frame& frame, Part& part, Decoding& out) {
+    if (frame.payload.size() != 4) return;
+    const auto code = static_cast<sim::http2::ErrorCode>(sim::http2::read_u32(frame.payload));
+    part.text += " " + error_code_text(code);
+    if (code != sim::http2::ErrorCode::kNoError) part.kind = Part::kFailure;
+    Exchange* const exchange = exchange_of(frame.stream, out);
+    if (exchange == nullptr || exchange->response_end > 0 || exchange->reset_end > 0) return;
+    exchange->failed = true;
+    exchange->response = part.text;
+    exchange->reset_by = side;
+    exchange->reset_end = part.end;
+  }
+
   void take(Side side, const Frame& frame, uint64_t begin, Decoding& out) {
+    Part& part = out.parts[static_cast<size_t>(side)].back();
     Direction& direction = directions_[static_cast<size_t>(side)];
     switch (frame.type) {
       case FrameType::kHeaders:
@@ -81,7 +138,7 @@ class Http2Decoder final : public StreamDecoder {
       case FrameType::kContinuation:
         direction.block += frame.type == FrameType::kHeaders ? content_of(frame) : frame.payload;
         if (!frame.has(sim::http2::kFlagEndHeaders)) return;
-        take_block(side, frame.stream, out);
+        take_block(side, frame.stream, part, out);
         if (direction.ends_stream) end_message(side, frame.stream, direction.at, out);
         return;
       case FrameType::kData:
@@ -91,10 +148,13 @@ class Http2Decoder final : public StreamDecoder {
         }
         return;
       case FrameType::kRstStream:
-        if (Exchange* const exchange = exchange_of(frame.stream, out)) {
-          exchange->failed = true;
-          exchange->response += exchange->response.empty() ? "reset" : ", reset";
-        }
+        return take_reset(side, frame, part, out);
+      case FrameType::kSettings:
+        if (frame.has(sim::http2::kFlagAck)) part.text += " ACK";
+        return take_settings(side, frame.payload, out);
+      case FrameType::kWindowUpdate:
+        if (frame.payload.size() != 4) return;
+        part.window_bytes = static_cast<int32_t>(sim::http2::read_u32(frame.payload) & INT32_MAX);
         return;
       default:
         return;
@@ -122,35 +182,43 @@ class Http2Decoder final : public StreamDecoder {
     (side == Side::kClient ? exchange->request_end : exchange->response_end) = at;
   }
 
-  void take_block(Side side, uint32_t stream, Decoding& out) {
+  void take_block(Side side, uint32_t stream, Part& part, Decoding& out) {
     Direction& direction = directions_[static_cast<size_t>(side)];
     std::string method;
     std::string path;
     Exchange* const exchange = exchange_of(stream, out);
     const auto error = direction.headers.decode_block(
         direction.block, [&](const sim::http2::HeaderFieldView& field) {
-          out.say(side, direction.at, direction.at,
-                  std::string(field.name) + ": " + std::string(field.value));
+          const std::string name = status_name(field);
+          const std::string value = std::string(field.value) + (name.empty() ? "" : " " + name);
+          out.say(side, direction.at, direction.at, std::string(field.name) + ": " + value);
           if (field.name == ":method") method = field.value;
           if (field.name == ":path") path = field.value;
           if (field.name == "content-type" && field.value.starts_with("application/grpc")) {
             out.protocol = "gRPC";
           }
-          if (exchange == nullptr || side == Side::kClient) return;
-          if (field.name == ":status") {
-            exchange->response = field.value;
-            exchange->failed = !field.value.empty() && field.value[0] >= '4';
+          if (field.name == ":status" && (out.protocol != "gRPC" || field.value != "200")) {
+            part.text = value;
+            part.kind = field.value >= "4" ? Part::kFailure : Part::kHead;
           }
           if (field.name == "grpc-status") {
-            exchange->response = "grpc-status " + std::string(field.value);
-            exchange->failed = field.value != "0";
+            part.text = name;
+            part.kind = field.value != "0" ? Part::kFailure : Part::kHead;
           }
         });
     if (error != sim::http2::HpackError::kNone) {
       out.say(side, direction.at, direction.at,
               std::string("header block: ") + std::string(sim::http2::hpack_error_text(error)));
     }
-    if (exchange != nullptr && !path.empty()) exchange->request = method + " " + path;
+    if (exchange == nullptr) return;
+    part.exchange = places_[stream];
+    if (!path.empty()) {
+      exchange->request = method + " " + path;
+      part.kind = Part::kHead;
+    } else if (part.kind >= Part::kHead && exchange->reset_end == 0) {
+      exchange->response = part.text;
+      exchange->failed = part.kind == Part::kFailure;
+    }
   }
 
   /// What lies in a frame of data: gRPC puts five bytes before each message.
@@ -176,6 +244,8 @@ class Http2Decoder final : public StreamDecoder {
 }  // namespace
 
 std::unique_ptr<StreamDecoder> http2_decoder(Decoding& out) {
+  constexpr uint32_t kFirstWindowBytes = 65'535;
+  out.stream_window[0] = out.stream_window[1] = kFirstWindowBytes;
   out.protocol = "HTTP/2";
   return std::make_unique<Http2Decoder>();
 }

@@ -7,6 +7,7 @@
 #include "engine/world/hash.h"
 #include "sim/scenario/gallery.h"
 #include "sim/yaml/problem.h"
+#include "web/run/calls.h"
 
 namespace web {
 namespace {
@@ -131,6 +132,7 @@ void Session::moved() {
     history_branch_ = branch;
     history_.reset();
     conversations_.reset();
+    calls_ = std::make_shared<Calls>();
     measures_ = Measures(has_network_ ? Measures::Axis::kTime : Measures::Axis::kSteps);
     cluster_.reset();
   }
@@ -162,10 +164,8 @@ void Session::recall_last_life() {
 
 bool Session::step() {
   if (!timeline_->forward()) return false;
-  if (has_network_) {
-    Capture& capture = captures_[timeline_->active_branch()];
-    if (position() > capture.steps()) capture.catch_up(run_->world());
-  }
+  Capture& capture = captures_[timeline_->active_branch()];
+  if (position() > capture.steps()) capture.catch_up(run_->world(), has_network_);
   engine::EventNames& names = names_[history_branch_];
   // What lives only for a few steps is named as well, however fast it all goes by.
   if (position() > history_.steps()) {
@@ -194,6 +194,11 @@ const sim::net::NetView& Session::network() const {
 const Conversations& Session::conversations() const {
   conversations_.catch_up(capture());
   return conversations_;
+}
+
+const Calls& Session::calls() const {
+  calls_->catch_up(capture(), world().trace(), names());
+  return *calls_;
 }
 
 const engine::EventNames& Session::names(uint32_t branch) const {
@@ -233,7 +238,7 @@ void Session::advance_to(uint64_t target) {
 
 void Session::seek(uint64_t position) {
   // Beyond what is known, each step is looked at.
-  timeline_->seek(std::min(position, has_network_ ? capture().steps() : history_.steps()));
+  timeline_->seek(std::min(position, capture().steps()));
   advance_to(position);
   moved();
 }
@@ -259,7 +264,7 @@ bool Session::intervene(const std::string& input) {
   const engine::TraceLog::Place from{run_->world().state().events(), position(), now()};
   const bool found = timeline_->intervene(input);
   follow_fork(branch, from);
-  if (has_network_) captures_[timeline_->active_branch()].catch_up(run_->world());
+  captures_[timeline_->active_branch()].catch_up(run_->world(), has_network_);
   look_ahead();
   return found;
 }
@@ -288,12 +293,12 @@ void Session::follow_fork(uint32_t branch, const engine::TraceLog::Place& from) 
   const uint32_t active = timeline_->active_branch();
   if (active == branch) return;
   stories_.emplace(active, stories_.at(branch).until(from));
-  if (has_network_) captures_[active] = captures_[branch].until(from);
+  captures_[active] = captures_[branch].until(from);
 }
 
 void Session::switch_to(uint32_t branch) {
   const uint64_t target = position();
-  const uint64_t known = has_network_ ? captures_[branch].steps() : target;
+  const uint64_t known = captures_[branch].steps();
   timeline_->switch_to(branch, std::min(target, known));
   advance_to(target);
   moved();

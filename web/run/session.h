@@ -30,6 +30,8 @@
 
 namespace web {
 
+class Calls;
+
 class Session {
  public:
   /// The most steps that a run in the playground takes.
@@ -94,7 +96,7 @@ class Session {
   }
   /// Whether channels are more of a subject here than locks are.
   [[nodiscard]] bool uses_channels() const { return history_.uses_channels(); }
-  /// Whether there are several machines; without, the captures below stay empty.
+  /// Whether there are several machines; without, no packets are captured.
   [[nodiscard]] bool has_network() const { return has_network_; }
   /// The network as it is at position(). As view().
   [[nodiscard]] const sim::net::NetView& network() const;
@@ -104,6 +106,7 @@ class Session {
   /// What was sent on this branch, as far as it is known.
   [[nodiscard]] const Capture& capture() const;
   [[nodiscard]] const Conversations& conversations() const;
+  [[nodiscard]] const Calls& calls() const;
   /// What this branch does over time, as far as it is known.
   [[nodiscard]] const Measures& measures() const;
   /// Whether the step that led here has an event like that.
@@ -171,7 +174,8 @@ class Session {
   mutable std::optional<sim::net::NetView> network_;
   std::map<uint32_t, Capture> captures_;  // by branch
   mutable Conversations conversations_;   // as far as somebody has asked
-  mutable Measures measures_;             // so, too
+  mutable std::shared_ptr<Calls> calls_;
+  mutable Measures measures_;  // so, too
   sim::k8s::view::ClusterView cluster_;
   LastLife last_life_;
   bool is_lifeless_ = false;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "web/run/captions.h"
+
 namespace web {
 
 Lookout::Lookout(const Session& session, std::vector<Query> queries)
@@ -14,30 +16,21 @@ bool Lookout::is_meant(const std::string& sentence) const {
                      [&](const Query& query) { return query.matches(sentence); });
 }
 
-std::string Lookout::look(const Session& session) {
-  std::string found;
-  bool has_printed = false;
-  const bool is_event = session.has_just([&](const engine::TraceLog::Placed& placed) {
-    has_printed = has_printed || placed.event.kind == engine::EventKind::kOutput;
-    found = engine::event_text(placed.event, session.names());
-    return is_meant(found);
-  });
-  if (!is_event) found.clear();
-  if (!is_event && has_printed) {
-    const uint64_t step = session.position();
-    session.world().output().for_each_of(
-        step, [&](const engine::OutputLog::Chunk& chunk, std::string_view text) {
-          if (!found.empty() || !engine::is_terminal(chunk.stream)) return;
-          std::string sentence = session.names().process(chunk.process) + " prints ";
-          sentence += text.substr(0, text.find_last_not_of('\n') + 1);
-          if (is_meant(sentence)) found = std::move(sentence);
-        });
+std::optional<Finding> Lookout::find(const Session& session) {
+  const uint64_t step = session.position();
+  std::optional<Finding> found;
+  for (size_t i = 0; i < queries_.size() && !found; ++i) {
+    for (Finding& finding : search(session, queries_[i], step, step)) found = std::move(finding);
   }
   if (!session.has_cluster()) return found;
   for (std::string& sentence : sim::k8s::view::changes_since(session.world(), revision_)) {
-    if (found.empty() && is_meant(sentence)) found = std::move(sentence);
+    if (!found && is_meant(sentence)) found = Finding{step, std::move(sentence)};
   }
   return found;
+}
+
+std::string Lookout::look(const Session& session) {
+  return tr_parts(find(session).value_or(Finding()).sentence);
 }
 
 std::vector<Query> queries_of(const std::vector<Stop>& stops) {

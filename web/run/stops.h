@@ -1,16 +1,17 @@
 // web/run/stops.h: what playing stops at by itself.
 //
-// A stop is a query: it is met by an event's sentence, by printed text, and by a change of an
+// A stop is a query: it is met by what search.h says of a step, and by a change of an
 // object in the cluster ("Pod default/web-1 is created").
 
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "web/run/query.h"
+#include "web/run/search.h"
 #include "web/run/session.h"
 
 namespace web {
@@ -30,6 +31,8 @@ class Lookout {
   /// What the step just taken has that is meant, in words; empty: nothing.
   /// REQUIRES: asked after each step since it was made.
   std::string look(const Session& session);
+  /// The same, with what it tells of.
+  std::optional<Finding> find(const Session& session);
 
  private:
   [[nodiscard]] bool is_meant(const std::string& sentence) const;
