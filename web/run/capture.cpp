@@ -31,25 +31,25 @@ void Capture::note_context(const engine::World& world, const engine::Event& even
 void Capture::note_incident(const engine::World& world, const engine::TraceLog::Placed& placed) {
   constexpr size_t kPrintedMax = 120;
   const engine::Event& event = placed.event;
-  const auto note = [&](Incident::Kind kind, uint32_t machine, std::string_view text = {}) {
+  const auto note = [&](NetIncident::Kind kind, uint32_t machine, std::string_view text = {}) {
     if (incidents_.size() >= kNotesMax || placed.step == 0) return;
     incidents_.push_back({placed.step, placed.at, kind, machine, std::string(text)});
   };
-  if (event.kind == EventKind::kNodeCrash) note(Incident::kCrashed, event.subject);
-  if (event.kind == EventKind::kNodeStart) note(Incident::kBooted, event.subject);
+  if (event.kind == EventKind::kNodeCrash) note(NetIncident::kCrashed, event.subject);
+  if (event.kind == EventKind::kNodeStart) note(NetIncident::kBooted, event.subject);
   if (event.kind == EventKind::kNodePause) {
-    note(event.aux != 0 ? Incident::kPaused : Incident::kResumed, event.subject);
+    note(event.aux != 0 ? NetIncident::kPaused : NetIncident::kResumed, event.subject);
   }
   if (event.kind == EventKind::kLinkChange) {
-    const Incident::Kind passage = event.subject == 0 ? Incident::kCut : Incident::kMended;
-    note(event.aux != 0 ? Incident::kLinkChanged : passage, 0);
+    const NetIncident::Kind passage = event.subject == 0 ? NetIncident::kCut : NetIncident::kMended;
+    note(event.aux != 0 ? NetIncident::kLinkChanged : passage, 0);
   }
   // All that a step prints is taken at its first output.
   if (event.kind != EventKind::kOutput) return;
   if (!incidents_.empty() && incidents_.back().step == placed.step) return;
   world.output().for_each_of(placed.step, [&](const auto& chunk, std::string_view text) {
     if (!engine::is_terminal(chunk.stream)) return;
-    note(Incident::kPrinted, sim::net::machine_of_process(world, chunk.process),
+    note(NetIncident::kPrinted, sim::net::machine_of_process(world, chunk.process),
          text.substr(0, std::min(text.find('\n'), kPrintedMax)));
   });
 }

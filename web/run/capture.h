@@ -46,7 +46,7 @@ struct CapturedPacket {
 };
 
 /// What happened to a machine, or to the links.
-struct Incident {
+struct NetIncident {
   enum Kind : uint8_t {
     kPrinted,
     kCrashed,
@@ -100,7 +100,7 @@ class Capture {
   [[nodiscard]] uint64_t step_of(const Change& change) const {
     return change.is_end ? packets_[change.place].end_step : packets_[change.place].sent_step;
   }
-  [[nodiscard]] const std::vector<Incident>& incidents() const { return incidents_; }
+  [[nodiscard]] const std::vector<NetIncident>& incidents() const { return incidents_; }
   [[nodiscard]] const std::vector<sim::grpc::CallNote>& call_notes() const { return call_notes_; }
   /// Only of a run without a network, whose protocols would drown the program's own.
   [[nodiscard]] const std::vector<CapturedContext>& contexts() const { return contexts_; }
@@ -125,7 +125,7 @@ class Capture {
   engine::TraceLog::Place read_to_;
   uint64_t step_ = 0;
   std::vector<Change> changes_;
-  std::vector<Incident> incidents_;
+  std::vector<NetIncident> incidents_;
   std::vector<sim::grpc::CallNote> call_notes_;
   std::vector<CapturedContext> contexts_;
   size_t bytes_ = 0;

@@ -79,12 +79,12 @@ bool Sequence::make_row(uint32_t machine, bool insists) {
   return true;
 }
 
-void Sequence::take_incident(const Incident& incident, const Conversations& talks) {
+void Sequence::take_incident(const NetIncident& incident, const Conversations& talks) {
   move_to(incident.step, incident.at);
   if (senders_.size() <= incident.machine) senders_.resize(incident.machine + 1);
-  make_row(incident.machine, incident.kind != Incident::kPrinted);
+  make_row(incident.machine, incident.kind != NetIncident::kPrinted);
   incidents_.push_back(now_.point);
-  if (incident.kind != Incident::kCrashed) return;
+  if (incident.kind != NetIncident::kCrashed) return;
   for (size_t i = 0; i < talks_.size(); ++i) {
     if (talks.flows()[i].client_machine == incident.machine) close_all(talks_[i]);
   }

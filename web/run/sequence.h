@@ -97,7 +97,7 @@ class Sequence {
   void move_to(uint64_t step, engine::Instant at);
   /// Makes room for words of `machine`, unless it has just had many. True if it did.
   bool make_row(uint32_t machine, bool insists);
-  void take_incident(const Incident& incident, const Conversations& talks);
+  void take_incident(const NetIncident& incident, const Conversations& talks);
   void take_sent(const CapturedPacket& entry, const Conversations& talks, size_t place);
   void take_end(const CapturedPacket& entry, const Conversations& talks, size_t place);
   void follow_sent(const Flow& flow, size_t number, const FlowPacket& packet, Line& line);

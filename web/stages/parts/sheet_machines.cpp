@@ -110,11 +110,11 @@ void draw_lifeline(const Sheet& sheet, const Sheet::Column& column) {
   };
   const auto [first, last] = incidents_in(sheet);
   for (size_t i = last; i-- > first;) {
-    const Incident& incident = sheet.scene.session.capture().incidents()[i];
-    if (incident.machine != column.machine->id || incident.kind == Incident::kPrinted) continue;
+    const NetIncident& incident = sheet.scene.session.capture().incidents()[i];
+    if (incident.machine != column.machine->id || incident.kind == NetIncident::kPrinted) continue;
     draw_up_to(sheet.y(sheet.sequence.incidents()[i]));
-    is_up = incident.kind != Incident::kBooted;
-    is_paused = incident.kind == Incident::kResumed;
+    is_up = incident.kind != NetIncident::kBooted;
+    is_paused = incident.kind == NetIncident::kResumed;
   }
   draw_up_to(sheet.body.Min.y);
 }
@@ -146,7 +146,7 @@ void draw_lifelines(Sheet& sheet) {
   float cut_y = sheet.body.Min.y;
   const auto [first, last] = incidents_in(sheet);
   for (size_t i = first; i < last; ++i) {
-    if (sheet.scene.session.capture().incidents()[i].kind != Incident::kCut) continue;
+    if (sheet.scene.session.capture().incidents()[i].kind != NetIncident::kCut) continue;
     cut_y = std::min(sheet.y(sheet.sequence.incidents()[i]), sheet.body.Max.y);
   }
   const Sheet::Column* before = nullptr;
@@ -173,11 +173,12 @@ void write_incidents(Sheet& sheet, bool printed) {
                                    "a link changes"};
   const auto [first, last] = sheet_machines::incidents_in(sheet);
   for (size_t i = last; i-- > first;) {
-    const Incident& incident = sheet.scene.session.capture().incidents()[i];
+    const NetIncident& incident = sheet.scene.session.capture().incidents()[i];
     const float y = sheet.y(sheet.sequence.incidents()[i]);
-    if (printed != (incident.kind == Incident::kPrinted) || y > sheet.body.Max.y) continue;
+    if (printed != (incident.kind == NetIncident::kPrinted) || y > sheet.body.Max.y) continue;
     const std::string words = printed ? "› " + incident.text : tr_parts(kWhat[incident.kind]);
-    const bool is_bad = incident.kind == Incident::kCrashed || incident.kind == Incident::kCut;
+    const bool is_bad =
+        incident.kind == NetIncident::kCrashed || incident.kind == NetIncident::kCut;
     const ImU32 color = printed ? colors.sleeping : is_bad ? colors.failed : colors.waiting;
     const float middle = sheet.field.GetCenter().x;
     std::optional<ui::Rect> box;
