@@ -45,7 +45,7 @@ add_custom_command(
   OUTPUT "${orrery_BINARY_DIR}/liborrery.a"
   COMMAND sh -c "\"$0\" -M <liborrery.txt && \"$1\" --strip-debug liborrery.a" "${CMAKE_AR}" "${CMAKE_STRIP}"
   WORKING_DIRECTORY "${orrery_BINARY_DIR}"
-  DEPENDS orrery "${orrery_BINARY_DIR}/liborrery.txt"
+  DEPENDS orrery ${rooms} "${orrery_BINARY_DIR}/liborrery.txt"
   VERBATIM
 )
 add_custom_target(liborrery ALL DEPENDS "${orrery_BINARY_DIR}/liborrery.a")
