@@ -14,6 +14,7 @@
 #include "sim/k8s/api/time.h"
 #include "sim/k8s/apiserver/discovery.h"
 #include "sim/k8s/apiserver/event_ttl.h"
+#include "sim/k8s/apiserver/long_list.h"
 #include "sim/k8s/apiserver/table.h"
 #include "sim/k8s/schema/decode.h"
 #include "sim/k8s/schema/protobuf.h"
@@ -193,6 +194,11 @@ Task<> ApiServer::answer(Call& call, Answer answer) const {
     std::string seconds;
     engine::append_operand(seconds, answer.retry_after);
     header.set("Retry-After", seconds);
+  }
+  if (!is_object && is_long_list(body)) {
+    header.set("Content-Type", kJson);
+    call.writer.write_header(answer.code);
+    co_return co_await write_long_list(call.writer, std::move(body));
   }
   std::optional<std::string> bytes;
   if (form == AnswerForm::kProtobuf) bytes = to_protobuf(body);

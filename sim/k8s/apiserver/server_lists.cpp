@@ -6,6 +6,7 @@
 #include "engine/task/go.h"
 #include "engine/task/print.h"
 #include "sim/json/print.h"
+#include "sim/k8s/apiserver/long_list.h"
 #include "sim/k8s/apiserver/server.h"
 #include "sim/k8s/apiserver/table.h"
 #include "sim/node/machine.h"
@@ -248,7 +249,13 @@ Task<> ApiServer::stream(Call& call, engine::Ref<Watcher> watcher, std::vector<V
   call.writer.header().set("Cache-Control", "no-cache, private");
   call.writer.write_header(200);
   std::string out;
-  for (const Value& object : initial) line_of(out, "ADDED", object);
+  for (const Value& object : initial) {
+    line_of(out, "ADDED", object);
+    if (out.size() < kAnswerBytesHeld) continue;
+    std::string piece = std::exchange(out, {});
+    const engine::Error gone = co_await call.writer.write(std::move(piece));
+    if (gone) co_return;
+  }
   if (ends_initial && bookmarks) bookmark_of(out, revision, true);
   initial.clear();
   while (true) {
@@ -260,7 +267,13 @@ Task<> ApiServer::stream(Call& call, engine::Ref<Watcher> watcher, std::vector<V
     if (failed) co_return;
     out.clear();
     const Watcher::Next next = co_await watcher->next(std::min(until, next_bookmark));
-    for (const WatchEvent& event : next.events) line_of(out, event.type, event.object);
+    for (const WatchEvent& event : next.events) {
+      line_of(out, event.type, event.object);
+      if (out.size() < kAnswerBytesHeld) continue;
+      std::string piece = std::exchange(out, {});
+      const engine::Error gone = co_await call.writer.write(std::move(piece));
+      if (gone) co_return;
+    }
     if (next.ended || engine::now() >= until) break;
     if (engine::now() >= next_bookmark) {
       if (next.revision > 0) bookmark_of(out, next.revision, false);
