@@ -117,8 +117,8 @@ void Bridge::take_bytes(uint32_t id, Connection& connection, std::string_view by
                         engine::Instant at) {
   // The rest of what was refused must be read, or the client would be reset and see no answer.
   if (connection.refused) return;
-  const std::string refusal = connection.guard.take(bytes);
-  if (refusal.empty()) {
+  const std::optional<std::string> refusal = connection.guard.take(bytes);
+  if (!refusal) {
     const net::Tcp* const tcp = find(connection.flow);
     if (tcp != nullptr && !tcp->is_open()) connection.before_connected += bytes.size();
     driver_.apply(fmt::format("gateway-data {} {}", id, to_hex(bytes)), at);
@@ -126,8 +126,8 @@ void Bridge::take_bytes(uint32_t id, Connection& connection, std::string_view by
   }
   driver_.apply(fmt::format("gateway-close {}", id), at);
   connection.refused = true;
-  connection.waiting += refusal;
-  all_waiting_ += refusal.size();
+  connection.waiting += *refusal;
+  all_waiting_ += refusal->size();
 }
 
 void Bridge::take_output(const engine::OutputLog::Chunk& chunk, std::string_view text) {
@@ -137,6 +137,7 @@ void Bridge::take_output(const engine::OutputLog::Chunk& chunk, std::string_view
   if (chunk.stream == engine::Stream::kGatewayEnd) {
     (text == "end" ? connection.simulated_ended : connection.simulated_reset) = true;
   } else if (chunk.stream == engine::Stream::kGateway && !connection.client_gone) {
+    connection.guard.take_answer(text);
     connection.waiting += text;
     all_waiting_ += text.size();
     const size_t waiting = connection.waiting.size() - connection.sent;

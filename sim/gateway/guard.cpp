@@ -37,8 +37,12 @@ std::string some_of(const std::vector<std::string>& names) {
                      names.size() > kMost ? ", ..." : "");
 }
 
+std::string body_of(const std::string& problem) {
+  return "orrery serve: " + problem + "\n";
+}
+
 std::string response(std::string_view method, const std::string& problem) {
-  const std::string body = "orrery serve: " + problem + "\n";
+  const std::string body = body_of(problem);
   return fmt::format(
       "HTTP/1.1 403 Forbidden\r\nContent-Type: text/plain; charset=utf-8\r\n"
       "X-Content-Type-Options: nosniff\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{}",
@@ -65,13 +69,14 @@ bool Guard::is_simulated(std::string_view name) const {
 }
 
 std::string Guard::problem(const http::Header& header) const {
-  const std::string authority = text::lowered(header.get("Host"));
-  const std::string_view host = host_of(authority);
-  if (!host.empty() && !is_address(host) && !is_this_machine(host) && !is_simulated(host)) {
+  for (const std::string_view field : header.values("Host")) {
+    const std::string host = text::lowered(host_of(field));
+    if (host.empty() || is_address(host) || is_this_machine(host) || is_simulated(host)) continue;
     return fmt::format(
         "the Host is {}, expected an address, localhost or a name of this scenario: {}",
         scenario::in_quotes(host), some_of(names_));
   }
+  const std::string authority = text::lowered(header.get("Host"));
   for (const std::string_view field : header.values("Origin")) {
     const std::string origin = text::lowered(field);
     const size_t scheme = origin.find("://");
@@ -87,7 +92,34 @@ std::string Guard::problem(const http::Header& header) const {
   return {};
 }
 
-std::string Guard::take(std::string_view bytes) {
+std::optional<std::string> Guard::take(std::string_view bytes) {
+  const std::string_view begin = bytes.substr(0, preface_.size());
+  may_be_http2_ = may_be_http2_ && preface_.starts_with(begin);
+  if (may_be_http2_) preface_.remove_prefix(begin.size());
+  return preface_.empty() ? take_http2(bytes.substr(begin.size())) : take_http1(bytes);
+}
+
+void Guard::take_answer(std::string_view bytes) {
+  if (may_be_http2_) http2_.from_server(bytes);
+}
+
+std::optional<std::string> Guard::take_http2(std::string_view bytes) {
+  http2_.from_client(bytes);
+  while (const auto fields = http2_.next()) {
+    http::Header header;
+    bool is_head = false;
+    for (const http2::HeaderField& field : *fields) {
+      if (field.name == ":authority" || field.name == "host") header.add("Host", field.value);
+      if (field.name == "origin") header.add("Origin", field.value);
+      if (field.name == ":method") is_head = field.value == "HEAD";
+    }
+    const std::string why = problem(header);
+    if (!why.empty()) return http2_.forbid(is_head ? "" : body_of(why));
+  }
+  return {};
+}
+
+std::optional<std::string> Guard::take_http1(std::string_view bytes) {
   using Event = http::Parser::Event;
   while (!looks_away_) {
     switch (parser_.next(bytes)) {
