@@ -25,17 +25,25 @@ inline constexpr int kExitOk = 0;
 inline constexpr int kExitInvariant = 1;
 inline constexpr int kExitUsage = 2;
 
+/// In place of a file: standard input or output.
+inline constexpr std::string_view kStandardStream = "-";
+
 /// A mistake of whoever typed the command. Its text is complete: place, found and expected.
 class UsageError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
-/// Standard output that cannot be written: a full disk. A reader that has gone ends the program, as
-/// the shell has it.
+/// Standard output that cannot be written.
 class OutputError : public std::runtime_error {
  public:
-  using std::runtime_error::runtime_error;
+  /// `error` is the system's number.
+  explicit OutputError(int error);
+  /// Its reader has gone, which is no failure: the program ends as the shell has it.
+  [[nodiscard]] bool is_closed_pipe() const { return is_closed_pipe_; }
+
+ private:
+  bool is_closed_pipe_;
 };
 
 /// The options of one verb, each bound to a variable that outlives the reading of the arguments.
@@ -91,6 +99,9 @@ struct Opened {
   std::string text;
 };
 Opened open_scenario(const std::string& name_or_file);
+/// Does what each `--set NAME=VALUE` says.
+void set_knobs(std::string_view verb, const std::vector<std::string>& settings,
+               scenario::Scenario& scenario);
 
 /// The programs of the project that the command line was built into.
 std::span<const programs::Program>& own_programs();
@@ -120,12 +131,6 @@ inline constexpr std::string_view kUsualCauses =
 
 /// The whole of a file; a UsageError says why it cannot be read.
 std::string read_file(const std::string& path);
-/// All of it or nothing: until then the file is as it was. A UsageError says why it cannot be.
-void write_file(const std::string& path, std::string_view text);
-/// A UsageError if `path` cannot be written to. Nothing is changed there.
-void check_writable(const std::string& path);
-/// write_file() after a run, whose verdict counts: a failure is only said. False: it is lost.
-bool keep_file(std::string_view what, const std::string& path, std::string_view text);
 /// Writes to standard output or error, as the program's own bytes, unbuffered across the two.
 void print_out(std::string_view text);
 void print_error(std::string_view text);

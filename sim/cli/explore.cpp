@@ -15,6 +15,8 @@
 #include <thread>
 
 #include "sim/cli/cli.h"
+#include "sim/cli/inputs.h"
+#include "sim/cli/output_file.h"
 #include "sim/cli/patience.h"
 #include "sim/scenario/wording.h"
 
@@ -34,6 +36,7 @@ constexpr uint64_t kJobsMost = 256;
 /// What a job tells: how many runs it has made, and the first seed that failed.
 struct Progress {
   uint64_t runs = 0;
+  uint64_t missed = 0;  // runs in which an input did nothing
   uint64_t failed = kNoSeed;
   bool was_interrupted = false;
 };
@@ -46,6 +49,7 @@ struct Shard {
 struct Exploration {
   scenario::RunSpec spec;
   std::string text;
+  Timed inputs;
   SeedRange seeds;
   std::string out = ".";
   bool json = false;
@@ -58,18 +62,25 @@ double seconds_since(std::chrono::steady_clock::time_point begin) {
 /// Runs schedules one after the other in one region of memory.
 class Runner {
  public:
-  std::unique_ptr<engine::Run> run(const scenario::RunSpec& spec) {
+  /// Leaves the inputs in `spec`, with the steps that they took.
+  std::unique_ptr<engine::Run> run(scenario::RunSpec& spec, const Timed& inputs) {
     engine::WorldOptions world;
     world.trace = engine::TraceLevel::kOff;
     world.output_budget_bytes = SIZE_MAX;
     world.arena.region = &region_;
     auto one = scenario::start(spec, world);
-    one->run();
+    InputFeed feed(*one, inputs);
+    feed.run();
+    spec.inputs = feed.laid_down();
+    missed_ = feed.take_missed();
     return one;
   }
+  /// A line for each input that did nothing in the last run.
+  [[nodiscard]] const std::string& missed() const { return missed_; }
 
  private:
   engine::Region region_;
+  std::string missed_;
 };
 
 /// Explores the shard's seeds in order, up to its first failure; `report` hears of it about once a
@@ -83,8 +94,9 @@ Progress explore_shard(const Exploration& wanted, Shard shard, Report report) {
   uint64_t last = wanted.seeds.last;
   for (uint64_t seed = wanted.seeds.first + shard.index; seed <= last; seed += shard.count) {
     spec.seed = seed;
-    const auto run = runner.run(spec);
+    const auto run = runner.run(spec, wanted.inputs);
     ++progress.runs;
+    if (!runner.missed().empty()) ++progress.missed;
     if (scenario::judge(spec.scenario, *run).kind != scenario::VerdictKind::kHeld) {
       progress.failed = seed;
       break;
@@ -93,8 +105,6 @@ Progress explore_shard(const Exploration& wanted, Shard shard, Report report) {
       progress.was_interrupted = true;
       break;
     }
-    constexpr uint64_t kRunsBetweenLooks = 64;
-    if (progress.runs % kRunsBetweenLooks != 0) continue;
     if (seconds_since(reported) >= kSecondsBetweenReports) {
       last = std::min(last, report(progress));
       reported = std::chrono::steady_clock::now();
@@ -171,8 +181,6 @@ Job start_job(const Exploration& wanted, Shard shard) {
 // Hears what the jobs tell, until all have ended. A failure ends the search above its seed.
 Progress explore_in_jobs(const Exploration& wanted, Shard outer, uint64_t jobs,
                          const Meter& meter) {
-  // A job that has ended does not hear what it is told; that is no reason to die.
-  std::signal(SIGPIPE, SIG_IGN);
   std::vector<Job> all;
   for (uint64_t i = 0; i < jobs; ++i) {
     all.push_back(start_job(wanted, {outer.index + i * outer.count, outer.count * jobs}));
@@ -199,8 +207,10 @@ Progress explore_in_jobs(const Exploration& wanted, Shard outer, uint64_t jobs,
     }
     const uint64_t failed = total.failed;
     total.runs = 0;
+    total.missed = 0;
     for (const Job& job : all) {
       total.runs += job.progress.runs;
+      total.missed += job.progress.missed;
       total.failed = std::min(total.failed, job.progress.failed);
     }
     if (total.failed < failed) {
@@ -232,7 +242,8 @@ int report_failure(const Exploration& wanted, const Progress& total, double seco
   scenario::RunSpec spec = wanted.spec;
   spec.seed = total.failed;
   Runner runner;
-  const auto run = runner.run(spec);
+  const auto run = runner.run(spec, wanted.inputs);
+  print_error(runner.missed());
   const scenario::Verdict verdict = scenario::judge(spec.scenario, *run);
   const std::string summary = scenario::summary_line(*run);
   const std::string reason = verdict.broken_invariant.empty() ? verdict.reason
@@ -243,7 +254,8 @@ int report_failure(const Exploration& wanted, const Progress& total, double seco
   const std::string content = scenario::write_run_file({spec, wanted.text, summary, reason});
   if (!keep_file("the run file", file, content)) file.clear();
   if (wanted.json) {
-    const nlohmann::ordered_json out = {{"scenario", spec.scenario.name},
+    const nlohmann::ordered_json out = {{"version", 1},
+                                        {"scenario", spec.scenario.name},
                                         {"policy", engine::policy_name(spec.policy)},
                                         {"runs", total.runs},
                                         {"seconds", seconds},
@@ -262,9 +274,17 @@ int report_failure(const Exploration& wanted, const Progress& total, double seco
 }
 
 int report_success(const Exploration& wanted, const Progress& total, double seconds) {
-  const int exit = total.was_interrupted ? kExitInterrupted : kExitOk;
+  int exit = kExitOk;
+  if (total.missed > 0) {
+    print_error(fmt::format("an input did nothing in {} of {} schedules; `orrery run` says which\n",
+                            total.missed, total.runs));
+    // A target may be gone in some schedules. In all of them, what was asked for was never tried.
+    if (total.missed == total.runs) exit = kExitUsage;
+  }
+  if (total.was_interrupted) exit = kExitInterrupted;
   if (wanted.json) {
-    const nlohmann::ordered_json out = {{"scenario", wanted.spec.scenario.name},
+    const nlohmann::ordered_json out = {{"version", 1},
+                                        {"scenario", wanted.spec.scenario.name},
                                         {"policy", engine::policy_name(wanted.spec.policy)},
                                         {"runs", total.runs},
                                         {"seconds", seconds},
@@ -287,6 +307,7 @@ struct Arguments {
   std::string until;
   std::string max_steps;
   std::vector<std::string> knobs;
+  std::vector<std::string> inputs;
   std::string out = ".";
   bool json = false;
   bool quiet = false;
@@ -332,10 +353,8 @@ uint64_t jobs_of(const std::string& text, uint64_t seeds) {
 int explore(const Arguments& arguments) {
   Exploration wanted;
   Opened opened = open_scenario(arguments.name);
-  for (const std::string& setting : arguments.knobs) {
-    const auto problem = scenario::set_knob(opened.scenario, setting);
-    if (problem) throw UsageError("explore: --set: " + *problem);
-  }
+  set_knobs("explore", arguments.knobs, opened.scenario);
+  wanted.inputs = read_inputs("explore", arguments.inputs, opened.scenario);
   wanted.spec.scenario = std::move(opened.scenario);
   wanted.text = std::move(opened.text);
   wanted.spec.policy = read_strategy(arguments.strategy);
@@ -386,6 +405,7 @@ std::function<int()> explore_verb(Options& options) {
   options.value("--until", arguments->until, "Stop each before the first step beyond this time");
   options.value("--max-steps", arguments->max_steps, "Stop each after so many steps");
   options.values("--set", arguments->knobs, "Set a knob: NAME=VALUE");
+  input_option(options, arguments->inputs);
   options.value("--out", arguments->out, "Where to keep the first failure's run file (.)");
   options.flag("--json", arguments->json, "Print one JSON object");
   options.flag("--quiet", arguments->quiet, "Do not show how far it has come");

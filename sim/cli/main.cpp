@@ -5,6 +5,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <csignal>
 
 #include "sim/cli/cli.h"
 #include "sim/cli/orrery_main.h"
@@ -161,12 +162,19 @@ void Options::values(const std::string& name, std::vector<std::string>& values,
 
 int orrery_main(int argc, char** argv, std::span<const sim::programs::Program> programs) {
   sim::cli::own_programs() = programs;
+  // A write that fails gives an error instead, so that it is told and no half of a file is left.
+  std::signal(SIGPIPE, SIG_IGN);
+  std::signal(SIGXFSZ, SIG_IGN);
   try {
     return sim::cli::dispatch(std::vector<std::string>(argv + 1, argv + argc));
   } catch (const sim::cli::UsageError& error) {
     sim::cli::print_error(fmt::format("orrery: {}\n", error.what()));
     return sim::cli::kExitUsage;
   } catch (const sim::cli::OutputError& error) {
+    if (error.is_closed_pipe()) {
+      std::signal(SIGPIPE, SIG_DFL);
+      std::raise(SIGPIPE);
+    }
     sim::cli::print_error(fmt::format("orrery: {}\n", error.what()));
     return sim::cli::kExitInvariant;
   }

@@ -17,10 +17,6 @@
 namespace sim::cli {
 namespace {
 
-namespace fs = std::filesystem;
-
-constexpr std::string_view kStandardStream = "-";
-
 // What is neither a name of the gallery nor looks like a file may still be one.
 bool is_file_name(const std::string& name) {
   const std::string lower = text::lowered(name);
@@ -83,6 +79,14 @@ Opened open_scenario(const std::string& name_or_file) {
   opened.scenario = std::move(parsed.value());
   if (!is_file_name(name_or_file)) opened.scenario.name = name_or_file;
   return opened;
+}
+
+void set_knobs(std::string_view verb, const std::vector<std::string>& settings,
+               scenario::Scenario& scenario) {
+  for (const std::string& setting : settings) {
+    const auto problem = scenario::set_knob(scenario, setting);
+    if (problem) throw UsageError(fmt::format("{}: --set: {}", verb, *problem));
+  }
 }
 
 uint64_t read_whole_number(std::string_view option, std::string_view text) {
@@ -169,62 +173,13 @@ std::string read_file(const std::string& path) {
   return text;
 }
 
-void write_file(const std::string& path, std::string_view text) {
-  if (path == kStandardStream) return print_out(text);
-  // Written beside it and then put in its place, unless it is a device or a pipe.
-  std::error_code error;
-  const fs::file_type type = fs::status(path, error).type();
-  const bool is_there = type == fs::file_type::regular;
-  const std::string place = is_there ? fs::canonical(path, error).string() : path;
-  std::string part = place + ".part";
-  std::FILE* file = nullptr;
-  if (is_there || type == fs::file_type::not_found) file = std::fopen(part.c_str(), "wb");
-  if (file == nullptr) {
-    part.clear();
-    file = std::fopen(path.c_str(), "wb");
-  }
-  bool written = file != nullptr && std::fwrite(text.data(), 1, text.size(), file) == text.size();
-  if (file != nullptr) written = std::fclose(file) == 0 && written;
-  int problem = errno;
-  // Who could not read it before cannot now.
-  if (is_there && !part.empty()) {
-    fs::permissions(part, fs::status(place, error).permissions(), error);
-  }
-  if (written && !part.empty() && std::rename(part.c_str(), place.c_str()) != 0) {
-    written = false;
-    problem = errno;
-  }
-  if (written) return;
-  if (!part.empty()) fs::remove(part, error);
-  throw UsageError(fmt::format("{}: cannot be written: {}", path, std::strerror(problem)));
-}
-
-void check_writable(const std::string& path) {
-  if (path == kStandardStream) return;
-  std::error_code error;
-  const bool is_new = !fs::exists(path, error);
-  std::FILE* const file = std::fopen(path.c_str(), "ab");
-  if (file == nullptr) {
-    throw UsageError(fmt::format("{}: cannot be written: {}", path, std::strerror(errno)));
-  }
-  std::fclose(file);
-  if (is_new) fs::remove(path, error);
-}
-
-bool keep_file(std::string_view what, const std::string& path, std::string_view text) {
-  try {
-    write_file(path, text);
-    return true;
-  } catch (const UsageError& error) {
-    print_error(fmt::format("{} is lost: {}\n", what, error.what()));
-    return false;
-  }
-}
+OutputError::OutputError(int error)
+    : std::runtime_error(
+          fmt::format("standard output cannot be written: {}", std::strerror(error))),
+      is_closed_pipe_(error == EPIPE) {}
 
 void print_out(std::string_view text) {
-  if (!write_to(stdout, text)) {
-    throw OutputError(fmt::format("standard output cannot be written: {}", std::strerror(errno)));
-  }
+  if (!write_to(stdout, text)) throw OutputError(errno);
 }
 void print_error(std::string_view text) {
   static_cast<void>(write_to(stderr, text));

@@ -29,6 +29,10 @@ class Patience {
     constexpr uint32_t kCallsBetweenLooks = 64;
     if (++calls_ % kCallsBetweenLooks == 0 && is_time()) draw(text());
   }
+  /// The same for whoever calls seldom.
+  void show_if_time(const std::string& text) {
+    if (is_time()) draw(text);
+  }
   /// Takes the line away, before something else is printed.
   void clear();
 

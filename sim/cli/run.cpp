@@ -2,15 +2,16 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
+#include <optional>
 
 #include "engine/task/leaks.h"
 #include "engine/view/view.h"
 #include "sim/cli/cli.h"
+#include "sim/cli/inputs.h"
 #include "sim/cli/output.h"
+#include "sim/cli/output_file.h"
 #include "sim/cli/patience.h"
-#include "sim/net/inputs.h"
 #include "sim/net/net_view.h"
 #include "sim/scenario/exports.h"
 #include "sim/scenario/wording.h"
@@ -23,6 +24,7 @@ struct RunOutput {
   std::string trace_file;
   std::string perfetto_file;
   std::string shiviz_file;
+  /// Where the run file of a failure goes; empty: nowhere.
   std::string run_file_dir = ".";
   std::string save_file;
   bool names = false;
@@ -40,11 +42,9 @@ struct RunOutput {
 class TraceWriter {
  public:
   TraceWriter(const RunOutput& wanted, const scenario::RunSpec& spec)
-      : path_(wanted.trace_file), needs_names_(wanted.keeps_trace() || !wanted.trace_file.empty()) {
-    const std::string& path = path_;
-    if (path.empty()) return;
-    write_file(path, "");
-    file_ = path == "-" ? stdout : std::fopen(path.c_str(), "ab");
+      : needs_names_(wanted.keeps_trace() || !wanted.trace_file.empty()) {
+    if (wanted.trace_file.empty()) return;
+    file_.emplace(wanted.trace_file);
     const nlohmann::ordered_json header = {{"format", "orrery-trace"},
                                            {"version", 1},
                                            {"scenario", spec.scenario.name},
@@ -52,21 +52,9 @@ class TraceWriter {
                                            {"policy", engine::policy_name(spec.policy)}};
     line(header.dump());
   }
-  TraceWriter(const TraceWriter&) = delete;
-  TraceWriter& operator=(const TraceWriter&) = delete;
-  ~TraceWriter() { finish(); }
 
-  /// False: some of the trace could not be written.
-  bool finish() {
-    if (file_ != nullptr) {
-      const bool is_flushed = std::fflush(file_) == 0;
-      is_whole_ = is_flushed && is_whole_;
-      if (file_ != stdout) std::fclose(file_);
-      if (!is_whole_) print_error(fmt::format("{}: cannot be written\n", path_));
-    }
-    file_ = nullptr;
-    return is_whole_;
-  }
+  /// False: the trace could not be written.
+  bool finish() { return !file_ || keep_file("the trace", *file_); }
 
   [[nodiscard]] const engine::EventNames& names() const { return names_; }
 
@@ -80,7 +68,7 @@ class TraceWriter {
         names_.learn_node(machine.id, machine.name);
       }
     }
-    if (file_ == nullptr) return;
+    if (!file_) return;
     run.world().trace().read_on(seen_, [&](const engine::TraceLog::Placed& placed) {
       nlohmann::ordered_json row = {{"n", placed.number},
                                     {"step", placed.step},
@@ -106,55 +94,16 @@ class TraceWriter {
   }
 
   void line(const std::string& text) {
-    is_whole_ = is_whole_ && std::fputs(text.c_str(), file_) >= 0 && std::fputc('\n', file_) != EOF;
+    if (file_) file_->append(text + "\n");
   }
 
-  std::string path_;
   bool needs_names_ = false;
-  bool is_whole_ = true;
   bool has_begun_ = false;
-  std::FILE* file_ = nullptr;
+  std::optional<OutputFile> file_;
   engine::EventNames names_;
   engine::TraceLog::Place seen_;
   uint64_t choices_seen_ = 0;
 };
-
-// Inputs that are to come at an instant, in the order of time; each has its step once it has come.
-using Timed = std::vector<engine::Input>;
-
-// The inputs of `--input "30s crash node-1"`.
-Timed read_inputs(const std::vector<std::string>& texts, const scenario::Scenario& scenario) {
-  Timed out;
-  for (const std::string& text : texts) {
-    const size_t space = text.find(' ');
-    const int64_t at = read_duration_ns("--input", text.substr(0, space));
-    const std::string input = space == std::string::npos ? std::string() : text.substr(space + 1);
-    std::string expected;
-    if (!scenario::understands_input(input, expected)) {
-      throw UsageError(
-          fmt::format("run: --input: expected a time and one of {}, found \"{}\"", expected, text));
-    }
-    const std::string problem = scenario::input_problem(scenario, input);
-    if (!problem.empty()) throw UsageError(fmt::format("run: --input: \"{}\": {}", text, problem));
-    out.push_back({0, engine::Instant{at}, input});
-  }
-  std::stable_sort(out.begin(), out.end(),
-                   [](const engine::Input& a, const engine::Input& b) { return a.at < b.at; });
-  return out;
-}
-
-// Lays down the first of `timed` if nothing else comes before it; also where all is quiet.
-void lay_down_due(const engine::Run& run, engine::Instant until, Timed& timed,
-                  std::vector<engine::Input>& inputs) {
-  if (timed.empty() || timed.front().at > until) return;
-  if (run.next_instant() <= timed.front().at) return;
-  const engine::RunEnd end = run.end();
-  if (end == engine::RunEnd::kArenaLimit || end == engine::RunEnd::kMaxSteps) return;
-  engine::Input input = timed.front();
-  timed.erase(timed.begin());
-  input.step = run.steps() + 1;
-  inputs.push_back(input);
-}
 
 // A run while it goes on, with what is to happen to it.
 class Session {
@@ -164,13 +113,12 @@ class Session {
 
   /// Up to its end, the wanted step or Ctrl-C.
   void go(engine::Run& run, TraceWriter& trace, OutputPrinter& printer) {
-    const engine::Instant until = spec_.until.value_or(
-        spec_.scenario.until_ns ? engine::Instant{*spec_.scenario.until_ns} : engine::kEndOfTime);
+    InputFeed feed(run, std::move(timed_), std::move(spec_.inputs));
     Patience patience;
     trace.write_new(run);
     while (!Patience::is_interrupted()) {
-      lay_down_due(run, until, timed_, spec_.inputs);
-      if (run.steps() >= wanted_.to_step || !advance(run)) break;
+      if (run.steps() >= wanted_.to_step || !feed.step()) break;
+      miss(feed.take_missed());
       const uint64_t printed = run.world().state().output_bytes;
       if (std::exchange(printed_, printed) != printed) patience.clear();
       printer.print_new(run);
@@ -182,38 +130,25 @@ class Session {
     }
     printer.finish();
     was_interrupted_ = Patience::is_interrupted();
-    if (!was_interrupted_) tell_missed(run);
+    if (!was_interrupted_) tell_missed(run, feed);
+    spec_.inputs = feed.laid_down();
   }
   /// Of what was asked for at the command line, something was not done.
   [[nodiscard]] bool has_missed() const { return has_missed_; }
   [[nodiscard]] bool was_interrupted() const { return was_interrupted_; }
 
  private:
-  // Takes one step: the next input that is laid down, or one of the world's own.
-  bool advance(engine::Run& run) {
-    const std::vector<engine::Input>& inputs = spec_.inputs;
-    if (next_input_ < inputs.size() && inputs[next_input_].step == run.steps() + 1) {
-      const engine::Input& input = inputs[next_input_++];
-      if (!run.apply(input.text, input.at)) {
-        miss(fmt::format("input `{}` at step {} found no target\n", input.text, input.step));
-      }
-      return true;
-    }
-    return run.step();
-  }
-
-  void tell_missed(const engine::Run& run) {
-    for (const engine::Input& input : timed_) {
-      miss(fmt::format("input `{}`: the run ended before its time\n", input.text));
-    }
-    if (run.steps() < wanted_.to_step && next_input_ < spec_.inputs.size()) {
-      const engine::Input& input = spec_.inputs[next_input_];
+  void tell_missed(const engine::Run& run, InputFeed& feed) {
+    miss(feed.take_missed());
+    if (run.steps() < wanted_.to_step && feed.next() != nullptr) {
+      const engine::Input& input = *feed.next();
       print_error(fmt::format("input `{}` at step {}: the run ended at step {}\n", input.text,
                               input.step, run.steps()));
     }
   }
 
   void miss(std::string_view text) {
+    if (text.empty()) return;
     print_error(text);
     has_missed_ = has_missed_ || wanted_.recorded_summary.empty();
   }
@@ -221,7 +156,6 @@ class Session {
   scenario::RunSpec& spec_;
   const RunOutput& wanted_;
   Timed timed_;
-  size_t next_input_ = 0;
   uint64_t printed_ = 0;
   bool has_missed_ = false;
   bool was_interrupted_ = false;
@@ -256,7 +190,7 @@ int run_spec(scenario::RunSpec spec, const std::string& scenario_text, const Run
   world.trace_budget_bytes = wanted.keeps_trace() ? SIZE_MAX : size_t{8} << 20;
   // The verdict is taken from the output, so none of it may be dropped.
   world.output_budget_bytes = SIZE_MAX;
-  check_folder("--out", wanted.run_file_dir);
+  if (!wanted.run_file_dir.empty()) check_folder("--out", wanted.run_file_dir);
   // A path that cannot be written to is better known before a long run.
   for (const std::string& path : {wanted.perfetto_file, wanted.shiviz_file, wanted.save_file}) {
     if (!path.empty()) check_writable(path);
@@ -276,7 +210,7 @@ int run_spec(scenario::RunSpec spec, const std::string& scenario_text, const Run
   const scenario::Verdict verdict =
       stopped_early ? scenario::Verdict{} : scenario::judge(spec.scenario, *run);
   std::string run_file = wanted.save_file;
-  if (run_file.empty() && !verdict.broken_invariant.empty() && wanted.recorded_summary.empty()) {
+  if (run_file.empty() && !verdict.broken_invariant.empty() && !wanted.run_file_dir.empty()) {
     run_file = wanted.run_file_dir + "/" + run_file_name(spec, *run);
   }
   if (!run_file.empty() &&
@@ -345,10 +279,7 @@ struct RunArguments {
 int run(const RunArguments& arguments) {
   Opened opened = open_scenario(arguments.name);
   scenario::RunSpec spec;
-  for (const std::string& setting : arguments.knobs) {
-    const auto problem = scenario::set_knob(opened.scenario, setting);
-    if (problem) throw UsageError("run: --set: " + *problem);
-  }
+  set_knobs("run", arguments.knobs, opened.scenario);
   spec.seed = read_whole_number("--seed", arguments.seed);
   spec.policy = opened.scenario.policy.value_or(engine::Policy::kFifo);
   if (!arguments.policy.empty()) spec.policy = read_policy("--policy", arguments.policy);
@@ -359,15 +290,25 @@ int run(const RunArguments& arguments) {
     spec.max_steps = read_whole_number("--max-steps", arguments.max_steps);
   }
   spec.scenario = std::move(opened.scenario);
-  Timed inputs = read_inputs(arguments.inputs, spec.scenario);
+  Timed inputs = read_inputs("run", arguments.inputs, spec.scenario);
   return run_spec(std::move(spec), opened.text, arguments.output, std::move(inputs));
 }
 
-int replay(const std::string& path, const std::string& to_step, RunOutput output) {
+struct ReplayArguments {
+  std::string path;
+  std::string to_step;
+  std::string out;
+  std::vector<std::string> knobs;
+  RunOutput output;
+};
+
+int replay(const ReplayArguments& arguments) {
+  const std::string& path = arguments.path;
   auto read = scenario::read_run_file(path, read_file(path));
   if (!read) throw UsageError(read.error());
   scenario::RunFile& file = read.value();
   file.spec.scenario.programs = own_programs();
+  set_knobs("replay", arguments.knobs, file.spec.scenario);
   const auto problems = scenario::problems_of(file.spec.scenario);
   if (!problems.empty()) {
     throw UsageError(
@@ -379,9 +320,23 @@ int replay(const std::string& path, const std::string& to_step, RunOutput output
                     file.behaviour, scenario::kBehaviourVersion));
   }
   if (file.reason == scenario::kEndedEarly) print_error(fmt::format("{}: {}\n", path, file.reason));
-  output.recorded_summary = file.summary;
-  if (!to_step.empty()) output.to_step = read_whole_number("--to-step", to_step);
-  return run_spec(file.spec, file.scenario_text, output);
+  RunOutput output = arguments.output;
+  Timed timed;
+  if (arguments.knobs.empty()) {
+    output.recorded_summary = file.summary;
+  } else {
+    // Another history, in which the recorded steps mean nothing: instants take their place.
+    timed = std::exchange(file.spec.inputs, {});
+    if (file.spec.until) file.spec.max_steps = UINT64_MAX;
+  }
+  // A run that is repeated has its file already.
+  if (!arguments.out.empty() || !output.recorded_summary.empty()) {
+    output.run_file_dir = arguments.out;
+  }
+  if (!arguments.to_step.empty()) {
+    output.to_step = read_whole_number("--to-step", arguments.to_step);
+  }
+  return run_spec(file.spec, file.scenario_text, output, std::move(timed));
 }
 
 void output_options(Options& options, RunOutput& output) {
@@ -406,34 +361,23 @@ std::function<int()> run_verb(Options& options) {
   options.value("--until", arguments->until, "Stop before the first step beyond this virtual time");
   options.value("--max-steps", arguments->max_steps, "Stop after so many steps");
   options.values("--set", arguments->knobs, "Set a knob: NAME=VALUE");
-  options.values(
-      "--input", arguments->inputs,
-      "Do something at an instant: \"30s crash node-1\", \"1m run cp kubectl get pods\"");
+  input_option(options, arguments->inputs);
   output_options(options, arguments->output);
   options.value("--out", arguments->output.run_file_dir,
                 "Where to keep the run file if an invariant fails (.)");
-  std::string inputs = "Inputs:";
-  for (const net::InputVerb& verb : net::input_verbs()) {
-    if (verb.help.empty()) continue;
-    inputs += fmt::format("\n  {:37} {}", fmt::format("{} {}", verb.name, verb.words), verb.help);
-  }
-  options.footer(inputs);
   options.value("--save", arguments->output.save_file,
                 "Keep the run in this file, however it ends");
   return [arguments] { return run(*arguments); };
 }
 
 std::function<int()> replay_verb(Options& options) {
-  struct Arguments {
-    std::string path;
-    std::string to_step;
-    RunOutput output;
-  };
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<ReplayArguments>();
   options.required("RUN.json", arguments->path, "A run file");
   options.value("--to-step", arguments->to_step, "Stop after this step");
   output_options(options, arguments->output);
-  return [arguments] { return replay(arguments->path, arguments->to_step, arguments->output); };
+  options.values("--set", arguments->knobs, "Try the same seed and inputs with NAME=VALUE");
+  options.value("--out", arguments->out, "Where to keep a new run file if an invariant fails");
+  return [arguments] { return replay(*arguments); };
 }
 
 }  // namespace sim::cli

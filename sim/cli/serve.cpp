@@ -13,6 +13,7 @@
 #include <optional>
 
 #include "sim/cli/cli.h"
+#include "sim/cli/output_file.h"
 #include "sim/scenario/wording.h"
 
 #if !defined(__EMSCRIPTEN__)
@@ -90,10 +91,7 @@ std::vector<Endpoint> endpoints_of(const ServeArguments& arguments,
 
 scenario::RunSpec spec_of(const ServeArguments& arguments, scenario::Scenario scenario) {
   scenario::RunSpec spec;
-  for (const std::string& setting : arguments.knobs) {
-    const auto problem = scenario::set_knob(scenario, setting);
-    if (problem) throw UsageError("serve: --set: " + *problem);
-  }
+  set_knobs("serve", arguments.knobs, scenario);
   spec.seed = read_whole_number("--seed", arguments.seed);
   spec.policy = scenario.policy.value_or(engine::Policy::kFifo);
   if (!arguments.policy.empty()) spec.policy = read_policy("--policy", arguments.policy);
@@ -115,12 +113,16 @@ class SessionOutput {
       print_out(text);
     } catch (const OutputError& error) {
       is_lost_ = true;
+      has_failed_ = !error.is_closed_pipe();
       print_error(fmt::format("orrery: {}; the session goes on\n", error.what()));
     }
   }
+  /// Something is lost that somebody wanted to read.
+  [[nodiscard]] bool has_failed() const { return has_failed_; }
 
  private:
   bool is_lost_ = false;
+  bool has_failed_ = false;
 };
 
 std::string reason_of(Stop stop, const scenario::RunSpec& spec, const engine::Run& run) {
@@ -143,6 +145,22 @@ scenario::VerdictKind verdict_of(Stop stop, const engine::Run& run) {
 
 std::string cannot_write(const std::string& path, const Recording& recording) {
   return fmt::format("{}: cannot be written: {}", path, recording.problem());
+}
+
+// What was at `path` stays until a whole run file takes its place. False: it has said why not.
+bool begin_recording(const std::string& path, Recording& recording) {
+  std::error_code ignored;
+  if (path == kStandardStream || std::filesystem::is_fifo(path, ignored)) {
+    throw UsageError(fmt::format(
+        "serve: --record: expected a file, whose end can be written anew, found the stream {}",
+        scenario::in_quotes(path)));
+  }
+  OutputFile file(path);
+  file.append(recording.beginning());
+  std::string problem = file.finish();
+  if (problem.empty() && !recording.open(path)) problem = cannot_write(path, recording);
+  if (!problem.empty()) print_error(fmt::format("orrery: {}\n", problem));
+  return problem.empty();
 }
 
 int serve(const ServeArguments& arguments) {
@@ -169,20 +187,10 @@ int serve(const ServeArguments& arguments) {
           fmt::format("serve: cannot listen at {}: {}", net::address_text(endpoint.real), problem));
     }
   }
-  gateway::report_failed_writes();
   std::optional<Recording> recording;
   if (!arguments.record.empty()) {
-    recording.emplace(arguments.record, scenario::RunFile{spec, opened.text, {}, {}});
-    if (!recording->is_open()) throw UsageError(cannot_write(arguments.record, *recording));
-    if (recording->status() == Recording::Status::kFailed) {
-      print_error(fmt::format("orrery: {}\n", cannot_write(arguments.record, *recording)));
-      // What is there now is no run file. A device stays where it is.
-      std::error_code ignored;
-      if (std::filesystem::is_regular_file(arguments.record, ignored)) {
-        std::filesystem::remove(arguments.record, ignored);
-      }
-      return kExitInvariant;
-    }
+    recording.emplace(scenario::RunFile{spec, opened.text, {}, {}});
+    if (!begin_recording(arguments.record, *recording)) return kExitInvariant;
     gateway.record_to(*recording);
   }
   const gateway::Fd stop_fd = gateway::stop_signals();
@@ -201,7 +209,7 @@ int serve(const ServeArguments& arguments) {
   }
   if (!reason.empty()) print_error(reason + "\n");
   output.print(summary + "\n");
-  if (!is_kept) return kExitInvariant;
+  if (!is_kept || output.has_failed()) return kExitInvariant;
   return static_cast<int>(verdict_of(stop, *run));
 }
 

@@ -27,17 +27,19 @@ int write_at(const Fd& fd, uint64_t offset, std::string_view bytes) {
 
 }  // namespace
 
-Recording::Recording(const std::string& path, scenario::RunFile file)
-    : fd_(open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666)),
-      file_(std::move(file)) {
-  if (!fd_) {
-    status_ = Status::kFailed;
-    problem_ = std::strerror(errno);
-    return;
-  }
+Recording::Recording(scenario::RunFile file) : file_(std::move(file)) {
   file_.spec.until = reached_;
   file_.reason = scenario::kEndedEarly;
-  write(scenario::run_file_head(file_));
+  end_at_ = scenario::run_file_head(file_).size();
+  end_ = scenario::run_file_end(file_, has_inputs_);
+}
+
+bool Recording::open(const std::string& path) {
+  fd_ = Fd(::open(path.c_str(), O_WRONLY | O_CLOEXEC));
+  if (fd_) return true;
+  status_ = Status::kFailed;
+  problem_ = std::strerror(errno);
+  return false;
 }
 
 bool Recording::write(const std::string& more) {

@@ -27,11 +27,14 @@ class Recording {
     kFailed,  // problem() says why
   };
 
-  /// Begins the file anew. `file` has no inputs yet, and no end.
-  Recording(const std::string& path, scenario::RunFile file);
+  /// `file` has no inputs yet, and no end.
+  explicit Recording(scenario::RunFile file);
 
-  /// Whether there is such a file, even if it takes no bytes.
-  [[nodiscard]] bool is_open() const { return static_cast<bool>(fd_); }
+  /// The text of the file before anything has happened.
+  [[nodiscard]] std::string beginning() const { return scenario::run_file_head(file_) + end_; }
+  /// Goes on in a file that holds beginning(). False: problem() says why not.
+  bool open(const std::string& path);
+
   [[nodiscard]] Status status() const { return status_; }
   /// Why the file cannot be written, from the system.
   [[nodiscard]] const std::string& problem() const { return problem_; }

@@ -104,11 +104,6 @@ void raise_descriptor_limit(uint64_t wanted) {
   setrlimit(RLIMIT_NOFILE, &limit);
 }
 
-void report_failed_writes() {
-  std::signal(SIGPIPE, SIG_IGN);
-  std::signal(SIGXFSZ, SIG_IGN);
-}
-
 Fd stop_signals() {
   sigset_t stops;
   sigemptyset(&stops);

@@ -78,10 +78,6 @@ void reset_connection(Fd& socket);
 /// Lets this process open at least `wanted` descriptors, if the system allows it.
 void raise_descriptor_limit(uint64_t wanted);
 
-/// From now on a write to a closed pipe, or beyond the size that a file may have, ends no process:
-/// it fails. Source: POSIX, SIGPIPE and SIGXFSZ.
-void report_failed_writes();
-
 /// A descriptor that is readable once SIGINT, SIGTERM or SIGHUP has come; from then on none of them
 /// ends the process by itself. Source: Linux, signalfd(2).
 Fd stop_signals();

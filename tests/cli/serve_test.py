@@ -436,6 +436,7 @@ class RecordingTest(ServeTest):
     def test_a_half_last_input_is_dropped(self):
         served = self.serve(ECHO, "--record", "session.json")
         self.talk(served)
+        self.talk(served)  # the end of one connection may come too late to be an input
         served.stop()
         file = self.folder / "session.json"
         whole = file.read_text()

@@ -93,15 +93,47 @@ class VerdictTest(unittest.TestCase):
         self.assertIn("seed 3 failed", out)
         self.assertIn("the run file is lost", errors)
 
-    def test_a_program_killed_while_it_writes_leaves_what_was_there(self) -> None:
-        kept = self.folder / "x.run.json"
-        kept.write_text("as it was")
-        script = 'ulimit -f 1 && exec "$0" run k8s/list-pods --save x.run.json >/dev/null 2>&1'
-        done = subprocess.run(["bash", "-c", script, PROGRAM], cwd=self.folder, check=False)
-        self.assertEqual(-done.returncode, signal.SIGXFSZ)
-        self.assertEqual(kept.read_text(), "as it was")
-        self.orrery(HELD, "run", "k8s/list-pods", "--save", "x.run.json")
-        self.assertIn("hash=", self.orrery(HELD, "replay", "x.run.json")[0])
+    def test_explore_gives_each_schedule_the_inputs_and_keeps_them(self) -> None:
+        words = ("net/http-hello", "--input", "1ms crash client")
+        self.orrery(HELD, "explore", words[0], "--seeds", "1..4")
+        alone, _ = self.orrery(FAILED, "run", *words, "--policy", "random", "--save", "x")
+        for jobs in ("1", "2"):
+            options = ("--seeds", "1..4", "--jobs", jobs, "--json")
+            found = json.loads(self.orrery(FAILED, "explore", *words, *options)[0])
+            self.assertEqual(found["summary"], alone.splitlines()[-1])
+            self.assertEqual(self.orrery(FAILED, "replay", found["run_file"])[0], alone)
+
+    def test_explore_and_verify_do_not_pass_with_an_input_that_never_acts(self) -> None:
+        for verb in ("explore", "verify"):
+            for text in ("1ms kill client nobody", "1ms crash clinet", "99h crash client"):
+                with self.subTest(verb, text=text):
+                    words = ("net/http-hello", "--seeds", "1..2", "--input", text)
+                    self.assertIn("input", self.orrery(BAD_INPUT, verb, *words)[1])
+
+    def test_verify_takes_the_knobs_and_inputs_of_a_run(self) -> None:
+        inputs = ("--input", "1ms pause server", "--input", "5ms resume server")
+        for words in (("go/mutex", "--set", "GOROUTINES=3"), ("net/http-hello", *inputs)):
+            summary = self.orrery(HELD, "run", *words)[0].splitlines()[-1]
+            out = json.loads(self.orrery(HELD, "verify", *words, "--seeds", "1", "--json")[0])
+            self.assertEqual((out["exit"], out["runs"][0]["summary"]), (HELD, summary))
+            self.assertEqual([run["differs"] for run in out["runs"]], [[]] * 4)
+
+    def test_a_replay_with_another_knob_is_the_run_with_that_knob(self) -> None:
+        words = ("go/mutex", "--seed", "3", "--input", "0s step-clock local 1s")
+        knob = ("--set", "GOROUTINES=3")
+        self.orrery(HELD, "run", *words, "--save", "x.run.json")
+        self.assertEqual(
+            self.orrery(HELD, "replay", "x.run.json", *knob),
+            self.orrery(HELD, "run", *words, *knob),
+        )
+
+    def test_a_replay_keeps_a_run_file_only_if_it_is_asked_to(self) -> None:
+        self.orrery(FAILED, "run", *LOST_UPDATE, "--save", "x")
+        self.orrery(FAILED, "replay", "x")
+        self.assertEqual(list(self.folder.glob("*.run.json")), [])
+        self.orrery(FAILED, "replay", "x", "--out", ".")
+        (kept,) = self.folder.glob("*.run.json")
+        self.assertEqual(kept.read_text(), (self.folder / "x").read_text())
 
     def test_any_run_can_be_saved(self) -> None:
         out, _ = self.orrery(PROGRAM_FAILED, "run", "go/deadlock", "--save", "x.run.json")

@@ -20,7 +20,7 @@ packages_for() {
     test)
       list+=("clang-$LLVM_VERSION" "lld-$LLVM_VERSION" "llvm-$LLVM_VERSION" patchelf)
       list+=("libclang-rt-$LLVM_VERSION-dev" pkg-config libsdl2-dev libgl-dev libgl1-mesa-dri)
-      list+=(binutils chromium curl fonts-dejavu-core nghttp2-client xauth xvfb)
+      list+=(binutils chromium curl fonts-dejavu-core nghttp2-client strace xauth xvfb)
       list+=("clang-tidy-$LLVM_VERSION" shellcheck)
       ;;
   esac
@@ -34,7 +34,7 @@ command_of() {
     "clang-$LLVM_VERSION") echo "clang++-$LLVM_VERSION" ;;
     "lld-$LLVM_VERSION") echo "wasm-ld-$LLVM_VERSION" ;;
     nghttp2-client) echo nghttp ;;
-    pkg-config | ccache | chromium | cmake | curl | git | g++ | patchelf | python3 | shellcheck | xauth) echo "$1" ;;
+    pkg-config | ccache | chromium | cmake | curl | git | g++ | patchelf | python3 | shellcheck | strace | xauth) echo "$1" ;;
     "clang-tidy-$LLVM_VERSION") echo "$1" ;;
     xvfb) echo Xvfb ;;
   esac
