@@ -1,4 +1,4 @@
-# Orrery: one tree, eight presets (CMakePresets.json). Run ./orrery setup once; it links what
+# Orrery: one tree, nine presets (CMakePresets.json). Run ./orrery setup once; it links what
 # third_party.cmake needs into build/deps. Then `cmake --preset native && cmake --build --preset native`.
 
 cmake_minimum_required(VERSION 3.25)
@@ -26,12 +26,16 @@ option(ORRERY_WERROR "Treat warnings as errors" ON)
 list(APPEND CMAKE_MODULE_PATH "${orrery_SOURCE_DIR}/cmake")
 include(orrery)
 include(third_party)
+include(own_page)
 
 orrery_precompiled_headers()
 
 orrery_folders(engine sim)
 if(ORRERY_PRESET STREQUAL "web" OR (ORRERY_PRESET STREQUAL "native" AND TARGET third_party::imgui AND TARGET third_party::sdl2))
   orrery_folders(web)
+endif()
+if(ORRERY_OWN)
+  orrery_link_own(orrery)
 endif()
 if(orrery_IS_TOP_LEVEL AND NOT ORRERY_PRESET STREQUAL "web" AND TARGET third_party::catch2)
   enable_testing()

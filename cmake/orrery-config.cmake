@@ -9,3 +9,13 @@ if(NOT TARGET orrery::cli)
     INTERFACE_COMPILE_FEATURES cxx_std_20
   )
 endif()
+
+# A project that has a page builds beside an installed Orrery too, but for that target.
+function(orrery_add_page name)
+  add_custom_target(${name}
+    COMMAND "${CMAKE_COMMAND}" -E echo
+      "A page is built from Orrery's sources: take them in with FetchContent or add_subdirectory."
+    COMMAND "${CMAKE_COMMAND}" -E false
+    VERBATIM
+  )
+endfunction()

@@ -338,6 +338,11 @@ endfunction()
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
+# A later orrery_embed(NAME) also takes this file, which may lie anywhere, and calls it PATH.
+function(orrery_embed_also name file path)
+  set_property(GLOBAL APPEND PROPERTY ORRERY_ALSO_${name} "${file}\t${path}")
+endfunction()
+
 # Defines the library NAME and the header "generated/NAME.h":
 #   namespace generated { std::span<const EmbeddedFile> NAME(); }
 # Each file's path is relative to BASE (default: the calling folder). Only constant data is made.
@@ -356,7 +361,10 @@ function(orrery_embed name)
 
   # The list goes through a file: hundreds of paths would not fit a command line on every system.
   set(out "${orrery_BINARY_DIR}/generated-${name}")
+  get_property(also GLOBAL PROPERTY ORRERY_ALSO_${name})
+  list(APPEND files ${also})
   list(JOIN files "\n" lines)
+  list(TRANSFORM files REPLACE "\t.*" "")
   file(GENERATE OUTPUT "${out}/files.txt" CONTENT "${lines}\n")
   add_custom_command(
     OUTPUT "${out}/generated/${name}.h" "${out}/generated/${name}.cpp"

@@ -78,9 +78,10 @@ def main() -> int:
 
     files = {}
     for line in args.list.read_text().splitlines():
-        path = pathlib.Path(line)
+        file, _, name = line.partition("\t")
+        path = pathlib.Path(file)
         try:
-            name = path.relative_to(args.base).as_posix()
+            name = name or path.relative_to(args.base).as_posix()
         except ValueError:
             print(f"embed.py: {path} is not below {args.base}", file=sys.stderr)
             return 1

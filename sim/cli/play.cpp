@@ -59,13 +59,15 @@ std::string_view type_of(const fs::path& file) {
   return "application/octet-stream";
 }
 
-// Empty if there is none.
+// Empty if there is none. That of a project with programs of its own goes first.
 fs::path find_page() {
   std::error_code error;
-  const fs::path program = fs::read_symlink("/proc/self/exe", error).parent_path();
+  const fs::path self = fs::read_symlink("/proc/self/exe", error);
+  const fs::path program = self.parent_path();
   for (const fs::path& folder :
-       {program / "../share/orrery/page", program / "../../web/page",
-        fs::path("/usr/share/orrery/page"), fs::path("/share/orrery/page")}) {
+       {fs::path(self.string() + "-page"), program / "../share/orrery/page",
+        program / "../../web/page", fs::path("/usr/share/orrery/page"),
+        fs::path("/share/orrery/page")}) {
     if (fs::is_regular_file(folder / "index.html", error)) return folder;
   }
   return {};
