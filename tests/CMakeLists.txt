@@ -189,16 +189,18 @@ orrery_long_test(unit.k8s.wasm node "${builds}/wasm/bin/k8s_tests.js" ${quiet})
 
 foreach(script
     cli/bad_input_test
+    cli/docs_test
     cli/go_http_test
     cli/grpc_client_test
     cli/grpcurl_test
     cli/http_clients_test
     cli/kubectl_test
-    cli/readme_test
     cli/run_test
+    cli/serve_api_test
     cli/serve_test
     cli/package_test
     cli/verdict_test
+    cli/writes_test
     conformance/go/conformance_test
     conformance/go/gallery_test
     conformance/go/seed_test
@@ -222,6 +224,10 @@ endforeach()
 foreach(name go_protobuf go_scheduler)
   orrery_long_test(k8s.${name} "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/k8s/${name}_test.py")
 endforeach()
+
+# The page of a project with programs of its own, for which all is built anew.
+orrery_long_test(browser.own_page node --test "${CMAKE_CURRENT_SOURCE_DIR}/browser/own_page_test.mjs")
+set_tests_properties(browser.own_page PROPERTIES RUN_SERIAL TRUE)
 
 # Whatever people may have kept from earlier releases.
 orrery_test(released bash "${CMAKE_CURRENT_SOURCE_DIR}/released/check.sh" "${builds}/native/bin/orrery"

@@ -73,7 +73,7 @@ PARTS = {
     "readme": Part(
         "Examples of the README",
         "README.md",
-        lambda: renew_by("tests/cli/readme_test.py", "--update"),
+        lambda: renew_by("tests/cli/docs_test.py", "--update"),
     ),
 }
 

@@ -122,6 +122,9 @@ class PackageTest(unittest.TestCase):
                 run("ctest", "--test-dir", build, cwd=project)
                 lost = run(build / "counter", "run", "lost.yaml", cwd=project, check=False)
                 self.assertTrue(lost.startswith("counter: 1\n"), lost)
+                words = ("explore", "lost.yaml", "--seeds", "1..1000")
+                found = run(build / "counter", *words, cwd=project, check=False)
+                self.assertIn('no line of output is "counter: 2"', found)
 
     def test_verify_finds_what_a_program_keeps_outside_of_its_world(self) -> None:
         prefix = self.folder / "prefix"
