@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "web/looks/goroutine_look.h"
 #include "web/panels/panels.h"
 
 namespace web::panels {
@@ -31,7 +32,7 @@ void waiters_line(const char* label, const std::vector<uint32_t>& tasks,
   }
 }
 
-/// The buffer as a row of slots, the oldest value at the right, where it leaves.
+/// The buffer as a row of slots, the oldest value first.
 void buffer(const engine::ChanView& chan) {
   if (!ui::visible()) return;
   const ImVec2 at = ImGui::GetCursorScreenPos();
@@ -42,7 +43,7 @@ void buffer(const engine::ChanView& chan) {
       ImClamp((room - 8) / static_cast<float>(std::max<size_t>(slots, 1)), kSlotMin, 64.0F);
   const ui::Letters letters({ui::Face::kMono, 12}, colors.text);
   for (size_t i = 0; i < slots; ++i) {
-    const float x = at.x + static_cast<float>(slots - 1 - i) * width;
+    const float x = at.x + static_cast<float>(i) * width;
     const ui::Rect slot({x + 1, at.y}, {x + width - 2, at.y + kSlotHeight});
     if (i >= chan.items.size()) {
       canvas().AddRect(slot.Min, slot.Max, colors.line, 5, 1.2F);
@@ -55,7 +56,7 @@ void buffer(const engine::ChanView& chan) {
   ImGui::Dummy({static_cast<float>(slots) * width, kSlotHeight});
 }
 
-void channel(const Session& session, const engine::ChanView& chan) {
+void channel(const Session& session, const engine::ChanView& chan, bool is_selected) {
   const std::string id = "chan." + std::to_string(chan.id);
   const std::string fill = chan.capacity == 0 ? std::string("unbuffered")
                                               : std::to_string(chan.items.size()) +
@@ -69,7 +70,7 @@ void channel(const Session& session, const engine::ChanView& chan) {
                     "; waiting to receive: " + names_of(chan.receivers, session.names(), "nobody")),
       ui::Role::kItem);
   if (!ui::visible()) return;
-  const bool looked_at = session.looks_at<sim::scenario::LookAtChannel>(chan.name);
+  const bool looked_at = is_selected || session.looks_at<sim::scenario::LookAtChannel>(chan.name);
   ui::write(chan.name, ui::kStrong, looked_at ? colors.accent : colors.text);
   ImGui::SameLine(0, 8);
   ImGui::SetCursorPosY(ImGui::GetCursorPosY() + 2);
@@ -89,11 +90,14 @@ void channel(const Session& session, const engine::ChanView& chan) {
 
 void channels(App& app) {
   const Session& session = app.session();
-  if (session.view().chans.empty()) {
+  if (session.living_view().chans.empty()) {
     return ui::empty_panel("channels.none", "No channel exists at this step.");
   }
+  note_last_life(session, "channels.last");
   const ui::Region list("channels.list", "Channels", ui::Role::kList);
-  for (const engine::ChanView& chan : session.view().chans) channel(session, chan);
+  for (const engine::ChanView& chan : session.living_view().chans) {
+    channel(session, chan, app.selection.thing == object_thing(chan.id));
+  }
 }
 
 }  // namespace web::panels

@@ -3,6 +3,7 @@
 
 #include <cmath>
 
+#include "web/looks/goroutine_look.h"
 #include "web/panels/panels.h"
 #include "web/ui/table.h"
 
@@ -11,6 +12,9 @@ namespace {
 
 constexpr ui::Column kColumns[] = {
     {"Goroutine", 0, 0.9F}, {"State", 0, 1.35F}, {"At", 0, 0.9F}, {"", 92, 0}};
+/// Beside the stage the state needs the room; the source tells where they are.
+constexpr ui::Column kFewColumns[] = {{"Goroutine", 0, 1.0F}, {"State", 0, 1.5F}, {"", 68, 0}};
+constexpr float kNarrow = 480;
 
 /// Beyond this many, rows cost more than they tell; the lanes still show all.
 constexpr size_t kRowsMax = 400;
@@ -40,13 +44,14 @@ void name_cell(App& app, ui::Table& table, const engine::GoroutineView& goroutin
 void action_cell(App& app, ui::Table& table, const engine::GoroutineView& goroutine) {
   table.cell("");
   const bool in_order = app.session().spec().policy == engine::Policy::kFifo;
+  if (app.session().last_life() != nullptr) return;
   if (goroutine.queue_place == 0 || (in_order && goroutine.queue_place == 1)) return;
   const std::string id = std::to_string(goroutine.id);
   if (table.shown()) ImGui::SetCursorPosY(ImGui::GetCursorPosY() + 2);
   app.later_if(ui::button("run-next." + id,
                           {.label = "Run next",
                            .tooltip = "Move " + goroutine.name + " to the front of the run queue",
-                           .width = 84,
+                           .width = 68,
                            .height = 26}),
                [id](App& a) { a.player.intervene("run-next " + id); });
 }
@@ -98,17 +103,18 @@ void web::panels::goroutines(App& app) {
     }
     process_line(app, process);
   }
-  if (view.goroutines.empty()) {
-    return ui::empty_panel("goroutines.none",
-                           "Every goroutine has ended. Step back (,) to see them as they were.");
-  }
+  const std::vector<engine::GoroutineView>& all = session.living_view().goroutines;
+  if (all.empty()) return ui::empty_panel("goroutines.none", "No goroutine has started yet.");
+  note_last_life(session, "goroutines.last");
+  const bool is_narrow = ImGui::GetContentRegionAvail().x < kNarrow;
   const uint32_t ran = session.history().ran_in(session.position());
-  ui::Table table("goroutines.table", "Goroutines", kColumns);
+  ui::Table table("goroutines.table", "Goroutines",
+                  is_narrow ? std::span<const ui::Column>(kFewColumns) : kColumns);
   size_t rows = 0;
-  for (const engine::GoroutineView& goroutine : view.goroutines) {
+  for (const engine::GoroutineView& goroutine : all) {
     if (++rows > kRowsMax) {
       table.row("goroutines.more");
-      table.text_cell(grouped(view.goroutines.size() - kRowsMax) + " more", colors.muted);
+      table.text_cell(grouped(all.size() - kRowsMax) + " more", colors.muted);
       break;
     }
     const bool shown = session.looks_at<sim::scenario::LookAtGoroutine>(goroutine.name);
@@ -119,8 +125,10 @@ void web::panels::goroutines(App& app) {
     name_cell(app, table, goroutine);
     table.text_cell(state_text(goroutine, session.spec().policy),
                     ui::look_color(ui::look_of(goroutine)));
-    table.text_cell(short_place(goroutine.where.empty() ? goroutine.created : goroutine.where),
-                    colors.muted, ui::Face::kMono, true);
+    if (!is_narrow) {
+      table.text_cell(short_place(goroutine.where.empty() ? goroutine.created : goroutine.where),
+                      colors.muted, ui::Face::kMono, true);
+    }
     action_cell(app, table, goroutine);
   }
 }

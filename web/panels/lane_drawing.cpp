@@ -10,11 +10,11 @@ namespace {
 
 constexpr size_t kArrowsMax = 600;
 
-void draw_span(const LaneFrame& frame, const Span& span, float y, bool faint) {
+void draw_span(const LaneFrame& frame, const Span& span, float y) {
   const float from = std::max(frame.x(static_cast<double>(span.from)), frame.area.Min.x - 4);
   const float to = std::min(frame.x(static_cast<double>(span.to)), frame.area.Max.x + 4);
   if (to <= from) return;
-  const ImU32 color = ui::faded(ui::look_color(span.look), faint ? 0.38F : 1.0F);
+  const ImU32 color = ui::look_color(span.look);
   const float middle = frame.middle(y);
   const float gap = frame.zoom >= 6 ? 1.0F : 0.0F;
   const float half = std::min(7.5F, frame.row_height * 0.5F - 2.5F);
@@ -49,19 +49,14 @@ void label_span(const LaneFrame& frame, const Span& span, float y,
   const float x = from + 12;
   const float top = frame.middle(y) - std::floor(size.y * 0.5F);
   canvas().AddRectFilled({x - 4, top}, {x + size.x + 4, top + size.y}, colors.panel);
-  ui::draw_text({x, top}, words, {ui::Face::kBody, 11.5F},
-                ui::faded(ui::look_color(span.look), span.from >= frame.cursor ? 0.55F : 1.0F));
+  ui::draw_text({x, top}, words, {ui::Face::kBody, 11.5F}, ui::look_color(span.look));
 }
 
-/// A span is pale after the cursor, and cut in two where the cursor stands in it.
-void draw_cut_span(const LaneFrame& frame, const Span& span, float y) {
-  if (span.to <= frame.cursor) return draw_span(frame, span, y, false);
-  if (span.from >= frame.cursor) return draw_span(frame, span, y, true);
-  Span before = span;
-  Span after = span;
-  before.to = after.from = frame.cursor;
-  draw_span(frame, before, y, false);
-  draw_span(frame, after, y, true);
+/// As much of it as has happened.
+void draw_past(const LaneFrame& frame, Span span, float y, const engine::EventNames& names) {
+  span.to = std::min(span.to, frame.cursor);
+  draw_span(frame, span, y);
+  label_span(frame, span, y, names);
 }
 
 }  // namespace
@@ -74,7 +69,7 @@ std::string span_words(const Span& span, const engine::EventNames& names) {
 
 void draw_lane(const LaneFrame& frame, const Lane& lane, const Session& session, float y) {
   const double from = frame.first;
-  const double to = frame.position(frame.area.Max.x);
+  const double to = std::min(frame.position(frame.area.Max.x), static_cast<double>(frame.cursor));
   const auto first = std::lower_bound(
       lane.spans.begin(), lane.spans.end(), from,
       [](const Span& span, double at) { return static_cast<double>(span.to) < at; });
@@ -84,22 +79,19 @@ void draw_lane(const LaneFrame& frame, const Lane& lane, const Session& session,
     // Zoomed far out, several spans share a pixel: one is enough.
     const float x = frame.x(static_cast<double>(span->to));
     if (x - last_x < 0.5F && span->look != ui::Look::kRunning) continue;
-    draw_cut_span(frame, *span, y);
-    label_span(frame, *span, y, session.names());
+    draw_past(frame, *span, y, session.names());
     last_x = x;
   }
   const float middle = frame.middle(y);
   if (lane.ended == UINT64_MAX) {
     Span open = lane.open;
     open.to = std::max(session.history().steps(), open.from);
-    draw_cut_span(frame, open, y);
-    label_span(frame, open, y, session.names());
-  } else {
+    draw_past(frame, open, y, session.names());
+  } else if (lane.ended <= frame.cursor) {
     const float x = frame.x(static_cast<double>(lane.ended));
     if (x >= frame.area.Min.x && x <= frame.area.Max.x) {
       const ui::Look look = lane.failed ? ui::Look::kFailed : ui::Look::kDone;
-      const float pale = lane.ended > frame.cursor ? 0.4F : 1.0F;
-      canvas().AddLine({x, middle - 6}, {x, middle + 6}, ui::faded(ui::look_color(look), pale), 2);
+      canvas().AddLine({x, middle - 6}, {x, middle + 6}, ui::look_color(look), 2);
     }
   }
 }
@@ -113,7 +105,8 @@ size_t row_of(const std::vector<Lane>& lanes, uint32_t task) {
 void draw_arrows(const LaneFrame& frame, const History& history, uint32_t selected) {
   if (frame.zoom < 7) return;
   const auto from = static_cast<uint64_t>(std::max(0.0, frame.first));
-  const auto to = static_cast<uint64_t>(frame.position(frame.area.Max.x)) + 1;
+  const auto to =
+      std::min(static_cast<uint64_t>(frame.position(frame.area.Max.x)) + 1, frame.cursor);
   auto wake = std::lower_bound(history.wakes().begin(), history.wakes().end(), from,
                                [](const Wake& w, uint64_t step) { return w.step < step; });
   size_t drawn = 0;
@@ -123,8 +116,7 @@ void draw_arrows(const LaneFrame& frame, const History& history, uint32_t select
     const float y1 = frame.middle(frame.row(row_of(history.lanes(), wake->from)));
     const float y2 = frame.middle(frame.row(row_of(history.lanes(), wake->to)));
     const float way = y2 > y1 ? 1.0F : -1.0F;
-    const float pale = wake->step > frame.cursor ? 0.25F : 0.75F;
-    const ImU32 color = ui::faded(colors.muted, selected != 0 ? 1.0F : pale);
+    const ImU32 color = ui::faded(colors.muted, selected != 0 ? 1.0F : 0.75F);
     canvas().AddLine({x, y1 + way * 7}, {x, y2 - way * 7}, color, 1.2F);
     canvas().AddTriangleFilled({x, y2 - way * 3}, {x - 3, y2 - way * 8}, {x + 3, y2 - way * 8},
                                color);

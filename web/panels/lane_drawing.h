@@ -37,7 +37,7 @@ struct LaneFrame {
   }
 };
 
-/// One lane at height `y`: what is known after the cursor is pale.
+/// One lane at height `y`, up to the cursor.
 void draw_lane(const LaneFrame& frame, const Lane& lane, const Session& session, float y);
 /// Who woke or started whom; only those of `selected`, if it is not 0.
 void draw_arrows(const LaneFrame& frame, const History& history, uint32_t selected);

@@ -2,13 +2,13 @@
 // it.
 //
 // A filled block: it ran in that step. A low bar: it was ready and waited for its turn. A thin
-// line: it waited for something. Arrows show who woke or started whom. What lies after the cursor
-// is known from an earlier visit and drawn pale. Click to go there; the wheel zooms, dragging
-// moves.
+// line: it waited for something. Arrows show who woke or started whom. Nothing is drawn after the
+// cursor. Click to go there; the wheel zooms, dragging moves.
 
 #include <algorithm>
 #include <cmath>
 
+#include "web/looks/goroutine_look.h"
 #include "web/panels/lane_drawing.h"
 #include "web/panels/panels.h"
 
@@ -22,6 +22,12 @@ constexpr float kZoomMax = 64.0F;
 constexpr float kFitMax = 110.0F;
 constexpr float kFitMin = 5.0F;
 constexpr size_t kMirroredLanes = 60;
+
+/// Those of the goroutines that have been started by now.
+std::span<const Lane> started(const Session& session) {
+  const std::vector<Lane>& all = session.history().lanes();
+  return {all.begin(), std::ranges::upper_bound(all, session.position(), {}, &Lane::born)};
+}
 
 float fitting_zoom(const Session& session, float width) {
   const auto steps = static_cast<float>(std::max<uint64_t>(session.known_end() + 1, 6));
@@ -101,20 +107,20 @@ void handle_mouse(App& app, const LaneFrame& frame, bool hovered) {
   if (!hovered || ImGui::IsMouseDragging(ImGuiMouseButton_Left, 4)) return;
   const auto row =
       static_cast<int>((io.MousePos.y - frame.area.Min.y + frame.scroll) / frame.row_height);
-  const auto& all = session.history().lanes();
+  const std::span<const Lane> all = started(session);
   if (row < 0 || static_cast<size_t>(row) >= all.size()) return;
   const Lane& lane = all[static_cast<size_t>(row)];
   const auto step = static_cast<uint64_t>(std::max(0.0, std::ceil(frame.position(io.MousePos.x))));
-  if (step > session.known_end()) return;
+  if (step > session.position()) return;
   ui::tooltip(ui::tr_report(session.names().task_in_full(lane.task) + ", step " + grouped(step) +
-                            "\n" + lane_state(lane, std::max<uint64_t>(step, 1), session)));
+                            "\n" + lane_state(lane, step, session)));
 }
 
 void mirror_lanes(const Session& session) {
   const ui::Region list("lanes.list", "State of each goroutine after this step", ui::Role::kList);
-  const auto& all = session.history().lanes();
+  const std::span<const Lane> all = started(session);
   for (size_t i = 0; i < std::min(all.size(), kMirroredLanes); ++i) {
-    const uint64_t step = std::max<uint64_t>(session.position(), 1);
+    const uint64_t step = session.position();
     ui::tell("lanes." + std::to_string(all[i].task),
              session.names().task_in_full(all[i].task) + ": " +
                  ui::tr_report(lane_state(all[i], step, session)),
@@ -137,7 +143,7 @@ void keep_running_lane_in_sight(const Session& session, const LaneFrame& frame, 
 
 void draw_names(App& app, const LaneFrame& frame, float left, float width) {
   const Session& session = app.session();
-  const auto& all = session.history().lanes();
+  const std::span<const Lane> all = started(session);
   const uint32_t ran = session.history().ran_in(session.position());
   for (size_t i = 0; i < all.size(); ++i) {
     const float y = frame.row(i);
@@ -145,10 +151,13 @@ void draw_names(App& app, const LaneFrame& frame, float left, float width) {
     const bool there = all[i].born <= session.position() && all[i].ended > session.position();
     const ImU32 color = all[i].task == ran ? colors.running : there ? colors.text : colors.faint;
     const float room = width - 12;
-    const float end = ui::draw_text({left, frame.middle(y) - 8}, session.names().task(all[i].task),
-                                    ui::kPlain, color, room);
-    ui::draw_aside(session.names().owner_of_task(all[i].task), {end, frame.middle(y) - 7},
-                   left + room);
+    const std::string name = goroutine_name(session, all[i].task);
+    const float end = ui::draw_text({left, frame.middle(y) - 8}, ui::fitted_middle(name, room),
+                                    ui::kPlain, color);
+    if (name == session.names().task(all[i].task)) {
+      ui::draw_aside(session.names().owner_of_task(all[i].task), {end, frame.middle(y) - 7},
+                     left + room);
+    }
     if (all[i].task == app.selection.task) {
       canvas().AddRectFilled({left - 8, y + 1}, {frame.area.Max.x, y + frame.row_height - 1},
                              ui::faded(colors.accent, 0.08F), 4);
@@ -182,18 +191,18 @@ void web::panels::lanes(App& app) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const ImVec2 room = ImGui::GetContentRegionAvail();
   if (room.x < 120 || room.y < 50) return;
-  const float names = ImClamp(room.x * 0.18F, 74.0F, 150.0F);
+  const float names = ImClamp(room.x * (session.has_network() ? 0.38F : 0.25F), 74.0F, 170.0F);
   LaneFrame frame;
   frame.area = {at + ImVec2(names, kAxis), at + room};
   frame.cursor = session.position();
   frame.zoom =
       lanes.pixels_per_step > 0 ? lanes.pixels_per_step : fitting_zoom(session, frame.width() - 12);
   settle(lanes, frame, session);
-  const auto rows = static_cast<float>(std::max<size_t>(session.history().lanes().size(), 1));
+  const auto rows = static_cast<float>(std::max<size_t>(started(session).size(), 1));
   frame.row_height = ImClamp(std::floor((room.y - kAxis - 4) / rows), kRowMin, kRowMax);
 
   ImGui::BeginChild("lanes.rows", {0, 0}, ImGuiChildFlags_None, ImGuiWindowFlags_NoScrollWithMouse);
-  const auto& all = session.history().lanes();
+  const std::span<const Lane> all = started(session);
   const float content = kAxis + static_cast<float>(all.size()) * frame.row_height;
   const ImGuiIO& io = ImGui::GetIO();
   if (ImGui::IsWindowHovered() && io.KeyShift)

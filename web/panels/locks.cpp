@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "web/looks/goroutine_look.h"
 #include "web/panels/panels.h"
 #include "web/ui/table.h"
 
@@ -63,7 +64,7 @@ void web::panels::locks(App& app) {
   using namespace locks_panel;
   using Cells = std::vector<Cell>;
   const Session& session = app.session();
-  const engine::WorldView& view = session.view();
+  const engine::WorldView& view = session.living_view();
   const engine::EventNames& names = session.names();
   if (view.locks.empty() && view.conditions.empty() && view.wait_groups.empty() &&
       view.contexts.empty() && view.variables.empty()) {
@@ -78,6 +79,12 @@ void web::panels::locks(App& app) {
   const auto name_of = [&](uint32_t object, const char* otherwise) {
     return object == 0 ? Cell{otherwise, colors.faint} : Cell{names.object(object), colors.text};
   };
+  note_last_life(session, "locks.last");
+  constexpr ui::Column kVariables[] = {{"Variable", 0, 0.8F}, {"Value", 0, 2.0F}};
+  show(session, "variables", "Shared variables", kVariables, view.variables,
+       [&](const engine::SharedView& variable) {
+         return Cells{{variable.name, colors.text, kStrong}, {variable.value, colors.text, kMono}};
+       });
   constexpr ui::Column kLocks[] = {{"Lock", 0, 0.8F}, {"Owner", 0, 1.0F}, {"Waiting", 0, 1.0F}};
   show(session, "locks", "Locks", kLocks, view.locks, [&](const engine::LockView& lock) {
     const bool is_free = lock.owner == 0 && lock.readers == 0;
@@ -110,10 +117,5 @@ void web::panels::locks(App& app) {
          return Cells{{context.name, is_alive ? colors.text : colors.muted, kStrong},
                       name_of(context.parent, "background"),
                       {end_text(context), is_alive ? colors.text : colors.failed}};
-       });
-  constexpr ui::Column kVariables[] = {{"Variable", 0, 0.8F}, {"Value", 0, 2.0F}};
-  show(session, "variables", "Shared variables", kVariables, view.variables,
-       [&](const engine::SharedView& variable) {
-         return Cells{{variable.name, colors.text, kStrong}, {variable.value, colors.text, kMono}};
        });
 }

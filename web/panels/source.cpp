@@ -8,13 +8,16 @@
 #include <utility>
 
 #include "generated/program_sources.h"
+#include "web/looks/goroutine_look.h"
 #include "web/panels/panels.h"
+#include "web/run/sharing.h"
 #include "web/ui/code.h"
 
 namespace web::panels::source_panel {
 namespace {
 
 constexpr float kNumbers = 34.0F;
+constexpr float kRoomForNames = 260;
 constexpr size_t kNamesShown = 3;
 
 struct Place {
@@ -30,15 +33,29 @@ Place place_of(const std::string& where) {
   return {where.substr(0, colon), line ? static_cast<uint32_t>(*line) : 0};
 }
 
-Place place_of(const engine::GoroutineView& goroutine) {
-  return place_of(goroutine.where.empty() ? goroutine.created : goroutine.where);
-}
-
 std::string_view text_of(std::string_view file) {
   for (const generated::EmbeddedFile& each : generated::program_sources()) {
     if (each.path == file) return each.bytes;
   }
   return {};
+}
+
+/// Where a process begins: go-mutex is the function go_mutex() of go_mutex.cpp.
+Place entry_of(std::string program) {
+  std::ranges::replace(program, '-', '_');
+  const std::string file = "sim/programs/" + program + ".cpp";
+  const std::string_view text = text_of(file);
+  const size_t at = text.find("Task<> " + program + "(");
+  if (at == std::string_view::npos) return {};
+  return {file, static_cast<uint32_t>(std::ranges::count(text.substr(0, at), '\n')) + 1};
+}
+
+/// Where it is suspended; where it began if it has not run yet, or is deep in a library.
+Place place_of(const engine::WorldView& view, const engine::GoroutineView& goroutine) {
+  if (goroutine.where.starts_with("sim/programs/")) return place_of(goroutine.where);
+  const engine::ProcessView* const process = with_id(view.processes, goroutine.process);
+  return goroutine.name == "main" && process != nullptr ? entry_of(process->name)
+                                                        : place_of(goroutine.created);
 }
 
 /// What is shown until another goroutine has something to show.
@@ -60,23 +77,27 @@ void follow(const App& app, State& state) {
   state.must_scroll = true;
   const uint32_t ran = session.history().ran_in(session.position());
   const uint32_t wanted = app.selection.task != 0 ? app.selection.task : ran;
-  const engine::GoroutineView* first = nullptr;
-  for (const engine::GoroutineView& goroutine : session.view().goroutines) {
-    if (text_of(place_of(goroutine).file).empty()) continue;
-    if (goroutine.id == wanted) {
-      state.at = place_of(goroutine);
-      return;
-    }
-    if (first == nullptr) first = &goroutine;
+  const engine::WorldView& view = session.living_view();
+  for (const engine::GoroutineView& goroutine : view.goroutines) {
+    if (goroutine.id != wanted && !state.at.file.empty()) continue;
+    const Place place = place_of(view, goroutine);
+    if (!text_of(place.file).empty()) state.at = place;
   }
-  if (state.at.file.empty() && first != nullptr) state.at = place_of(*first);
 }
 
-/// Who is at a line, as small signs behind its text.
+/// Who is at a line, as small signs behind its text, or over its end if that is out of sight.
 void draw_names(App& app, const std::vector<const engine::GoroutineView*>& there, ImVec2 at) {
   const ui::Letters letters({ui::Face::kBody, 11.5F}, colors.text);
+  const float right = ImGui::GetCurrentWindow()->InnerClipRect.Max.x;
+  const size_t shown = std::min(there.size(), right - at.x < kRoomForNames ? 1 : kNamesShown);
+  const std::string more = there.size() > shown ? "+" + grouped(there.size() - shown) : "";
+  const float least = ui::text_size(there.front()->name + more).x + 30;
   at.x += 14;
-  for (size_t i = 0; i < std::min(there.size(), kNamesShown); ++i) {
+  if (at.x + least > right) {
+    at.x = right - least;
+    canvas().AddRectFilled(at - ImVec2(4, 1), {right, at.y + ui::kCodeLine - 1}, colors.panel);
+  }
+  for (size_t i = 0; i < shown; ++i) {
     const engine::GoroutineView& goroutine = *there[i];
     const ImU32 color = ui::look_color(ui::look_of(goroutine));
     const float width = ui::text_size(goroutine.name).x + 20;
@@ -95,10 +116,7 @@ void draw_names(App& app, const std::vector<const engine::GoroutineView*>& there
     }
     at.x += width + 5;
   }
-  if (there.size() > kNamesShown) {
-    const std::string more = "and " + grouped(there.size() - kNamesShown) + " more";
-    canvas().AddText({at.x + 2, at.y + 1}, colors.muted, more.c_str());
-  }
+  canvas().AddText({at.x + 2, at.y + 1}, colors.muted, more.c_str());
 }
 
 using Present = std::map<uint32_t, std::vector<const engine::GoroutineView*>>;
@@ -133,7 +151,6 @@ void draw_text(App& app, std::string_view text, const Present& there, uint32_t c
                  {at.x + kNumbers + static_cast<float>(line.size()) * letter, at.y});
     }
   }
-  constexpr float kRoomForNames = 260;
   ImGui::Dummy({kNumbers + static_cast<float>(longest) * letter + kRoomForNames, at.y - from.y});
 }
 
@@ -160,8 +177,9 @@ void web::panels::source(App& app) {
         "The programs of this run are parts of Orrery itself; their text is not here.");
   }
   Present there;
-  for (const engine::GoroutineView& goroutine : app.session().view().goroutines) {
-    const Place place = place_of(goroutine);
+  const engine::WorldView& view = app.session().living_view();
+  for (const engine::GoroutineView& goroutine : view.goroutines) {
+    const Place place = place_of(view, goroutine);
     if (place.file == state.at.file) there[place.line].push_back(&goroutine);
   }
   ui::tell("source.file", state.at.file);
@@ -170,6 +188,10 @@ void web::panels::source(App& app) {
     for (const engine::GoroutineView* goroutine : goroutines) label += " " + goroutine->name;
     ui::tell("source.line." + std::to_string(line), label, ui::Role::kItem);
   }
+  ui::mirror().add({.id = "source.code",
+                    .role = ui::Role::kCode,
+                    .label = "Source",
+                    .value = std::string(text)});
   if (!ui::visible()) return;
   ImGui::BeginChild("source.text", {0, 0}, ImGuiChildFlags_None,
                     ImGuiWindowFlags_HorizontalScrollbar);
