@@ -65,7 +65,8 @@ std::string trigger_mistake(std::string_view text) {
 
 constexpr std::string_view kTriggerList =
     "it must be one of: start, end, deadlock, panic, step N, at DURATION, prints \"TEXT\", "
-    "goroutine NAME starts|ends|blocks [on WAIT REASON], node NAME dies";
+    "goroutine NAME starts|ends|blocks [on WAIT REASON], node NAME dies, output, update of NAME is "
+    "lost, packet is lost, cluster changes";
 
 }  // namespace
 

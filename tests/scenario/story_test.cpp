@@ -24,6 +24,7 @@ RunSpec spec_of(std::string_view text, engine::Policy policy = engine::Policy::k
   RunSpec spec;
   spec.scenario = parsed.value();
   spec.policy = policy;
+  spec.seed = 3;  // with which the random policy loses an update
   return spec;
 }
 

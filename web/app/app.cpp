@@ -41,7 +41,7 @@ std::unique_ptr<Session> App::start(Link link) {
     return nullptr;
   }
   notices.forget_problems();
-  if (link.identity && *link.identity != opened->scenario().identity) {
+  if (link.identity && !has_identity(opened->scenario(), *link.identity)) {
     notices.say("The scenario has changed since this link was made; the history may differ.", true);
   }
   return opened;

@@ -6,7 +6,7 @@
 #include "engine/task/scheduler.h"
 #include "engine/world/hash.h"
 #include "sim/scenario/gallery.h"
-#include "sim/yaml/problem.h"
+#include "sim/scenario/open.h"
 #include "web/run/calls.h"
 
 namespace web {
@@ -18,10 +18,6 @@ constexpr uint64_t kSnapshotSpacing = 8;
 constexpr uint64_t kDiscoverSteps = 2'000;
 constexpr size_t kValueBytes = size_t{4} << 20;
 constexpr double kDiscoverBudgetMs = 60;
-
-engine::Policy policy_of(const Link& link, const sim::scenario::Scenario& scenario) {
-  return link.policy.value_or(scenario.policy.value_or(engine::Policy::kFifo));
-}
 
 double now_ms() {
   const auto since = std::chrono::steady_clock::now().time_since_epoch();
@@ -42,31 +38,21 @@ void learn_last_names(const engine::World& world, uint64_t first, engine::EventN
 }  // namespace
 
 std::unique_ptr<Session> Session::open(const Link& link, std::string& problem, size_t arena_bytes) {
-  const auto entry = sim::scenario::find_in_gallery(link.scenario);
-  if (!entry && link.text.empty()) {
-    problem = "there is no scenario \"" + link.scenario + "\"";
-    return nullptr;
+  sim::scenario::Request request{
+      .name = link.scenario, .seed = link.seed, .policy = link.policy, .inputs = link.inputs};
+  if (!link.text.empty()) {
+    request.text = link.text;
+    if (!sim::scenario::find_in_gallery(link.scenario)) request.name = "scenario.yaml";
   }
-  const std::string_view text = link.text.empty() ? entry->text : std::string_view(link.text);
-  auto parsed = sim::scenario::parse(entry ? entry->file : "scenario.yaml", text);
-  if (!parsed) {
-    problem = sim::yaml::format_problems(parsed.error());
+  for (const auto& [name, value] : link.knobs) request.knobs.push_back(name + "=" + value);
+  auto opened_spec = sim::scenario::open(request);
+  if (!opened_spec) {
+    problem = opened_spec.error().message;
     return nullptr;
   }
   std::unique_ptr<Session> session(new Session());
-  session->spec_.scenario = std::move(parsed.value());
-  sim::scenario::Scenario& scenario = session->spec_.scenario;
-  for (const auto& [name, value] : link.knobs) {
-    if (auto mistake = sim::scenario::set_knob(scenario, name + "=" + value)) {
-      problem = *mistake;
-      return nullptr;
-    }
-  }
-  const std::vector<sim::yaml::Problem> problems = sim::scenario::problems_of(scenario);
-  if (!problems.empty()) {
-    problem = sim::yaml::format_problems(problems);
-    return nullptr;
-  }
+  session->spec_ = std::move(opened_spec.value());
+  const sim::scenario::Scenario& scenario = session->spec_.scenario;
   session->has_network_ = scenario.topology.nodes.size() > 1;
   static uint64_t opened = 0;
   session->serial_ = ++opened;
@@ -79,11 +65,8 @@ std::unique_ptr<Session> Session::open(const Link& link, std::string& problem, s
   session->origin_.beside.clear();
   session->origin_.selection = {};
   session->origin_.has_step = true;
-  session->spec_.seed = link.seed;
-  session->spec_.policy = policy_of(link, scenario);
   session->spec_.until = link.until;
   session->spec_.max_steps = kStepsMax;
-  session->spec_.inputs = link.inputs;
   session->spec_.choices = link.choices;
   engine::WorldOptions world;
   if (arena_bytes > 0) world.arena = {.reserve_bytes = arena_bytes, .limit_bytes = arena_bytes / 2};
@@ -93,7 +76,7 @@ std::unique_ptr<Session> Session::open(const Link& link, std::string& problem, s
       *session->run_, engine::TimelineOptions{.spacing = kSnapshotSpacing});
   if (!link.inputs.empty()) session->timeline_->schedule(link.inputs);
   session->stories_.emplace(session->timeline_->active_branch(),
-                            sim::scenario::StoryFollower(session->spec_.scenario));
+                            sim::scenario::StoryFollower(session->spec_));
   session->look_ahead();
   if (link.step > 0) session->seek(link.step);
   return session;
@@ -177,7 +160,7 @@ bool Session::step() {
     }
   }
   sim::scenario::StoryFollower& story = stories_.at(history_branch_);
-  if (position() > story.steps()) story.look(*run_, names);
+  if (position() > story.steps()) story.look(*run_, names, timeline_->inputs());
   return true;
 }
 

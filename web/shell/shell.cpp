@@ -12,7 +12,7 @@ namespace web::shell {
 namespace {
 
 /// One above the other, from `foot` upwards.
-void draw_notices(const Notices& notices, float foot) {
+void draw_notices(const Notices& notices, float foot, std::string_view in_story) {
   const float screen = ImGui::GetMainViewport()->Size.x;
   const float wrap = std::min(560.0F, screen - 80);
   const ui::Letters letters({ui::Face::kBody, 16}, colors.text);
@@ -20,6 +20,7 @@ void draw_notices(const Notices& notices, float foot) {
   for (size_t i = notices.all().size(); i-- > 0;) {
     const Notices::Notice& notice = notices.all()[i];
     ui::tell("message." + std::to_string(i), notice.text, ui::Role::kStatus);
+    if (notice.text == in_story) continue;
     const ImVec2 size =
         ImGui::CalcTextSize(notice.text.c_str(), nullptr, false, wrap) + ImVec2(44, 24);
     const ImVec2 at = ImFloor(ImVec2((screen - size.x) / 2, foot - kMargin - size.y));
@@ -156,7 +157,7 @@ void Shell::draw_parts() {
   } else {
     (palette_ ? *palette_ : palette_.emplace()).draw(app_);
   }
-  draw_notices(app_.notices, frame.stage.Max.y);
+  draw_notices(app_.notices, frame.stage.Max.y, has_story ? problem_of(app_) : "");
 }
 
 // In the order in which keys reach them: what leads on comes first.

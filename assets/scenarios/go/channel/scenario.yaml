@@ -65,7 +65,7 @@ story:
       - say: {en: "Sender first", zh: "让发送者先行"}
         if: main_waits
         policy: random
-        seed: 2
+        seed: 4
       - say: {en: "Add a buffer", zh: "加上缓冲"}
         if: sender_waits
         set: {CAPACITY: 1}

@@ -2,8 +2,8 @@ version: 1
 title: The dining philosophers
 about: >-
   Five philosophers share five forks, and each needs two. Under the fifo policy all of them eat. Under
-  the random policy a few seeds in a hundred end with a fork in every left hand, for ever: let
-  `orrery explore` find one. Then choose a CURE and look again. With PAUSE_US=10 it happens at once.
+  the random policy a few seeds in a hundred end with a fork in every left hand, for ever: try
+  a hundred to find one. Then choose a CURE and look again. With PAUSE_US=10 it happens at once.
 promise: {en: "Find the dinner at which nobody eats, then cure it.", zh: "找出谁也吃不上的那一餐，再修好它。"}
 stage: circle
 level: medium

@@ -28,6 +28,15 @@ story:
     say:
       en: "Main hands its pages to an errgroup: ${PAGES} in all, at most ${LIMIT} at a time. They share one context."
       zh: "main 把页面交给 errgroup：共 ${PAGES} 个，同时最多 ${LIMIT} 个。它们共享一个 context。"
+    ask:
+      - if: MISSING == 0 and PAGES == 6
+        en: "Page 1 takes 40 ms, each next 20 more. How long for all?"
+        zh: "页面 1 要 40 毫秒，之后每个多 20。总共要多久？"
+    answers:
+      - {en: "140 ms", if: verdict == 'ok' and now == 140ms}
+      - {en: "in between", zh: "两者之间", if: verdict == 'ok' and now < 540ms}
+      - {en: "540 ms", if: verdict == 'ok'}
+    truth: "${now}"
   - when: goroutine main blocks on chan send
     look: goroutine main
     mark: {en: "at the limit", zh: "达到上限"}

@@ -87,9 +87,11 @@ story:
         if: LOCKED
         set: {LOCKED: false}
         policy: random
+        seed: 7
       - say: {en: "Shuffle the order", zh: "打乱顺序"}
         if: not LOCKED and total == GOROUTINES
         policy: random
+        seed: 7
       - say: {en: "Try 100 schedules", zh: "试 100 种调度"}
         policy: random
         seeds: 100

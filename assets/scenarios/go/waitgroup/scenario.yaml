@@ -18,17 +18,17 @@ story:
     say:
       en: "Main will start two goroutines and wait for both. One sleeps for a second, the other for two."
       zh: "main 会启动两个协程并等待它们。一个睡一秒，另一个睡两秒。"
+    ask: {en: "When will main be done?", zh: "main 什么时候结束？"}
+    answers:
+      - {en: "after 1 s", zh: "1 秒后"}
+      - {en: "after 2 s", zh: "2 秒后", if: verdict == 'ok' and now == 2s}
+      - {en: "after 3 s", zh: "3 秒后"}
   - when: goroutine main blocks on sync.WaitGroup.Wait
     look: goroutine main
     mark: {en: "main waits", zh: "main 等待"}
     say:
       en: "Main has told the wait group to expect two. It is parked until both have said Done."
       zh: "main 告诉 WaitGroup 要等两个。它停下来，直到两个都调用了 Done。"
-    ask: {en: "When will main run again?", zh: "main 什么时候再次运行？"}
-    answers:
-      - {en: "after 1 s", zh: "1 秒后"}
-      - {en: "after 2 s", zh: "2 秒后", if: verdict == 'ok' and now == 2s}
-      - {en: "after 3 s", zh: "3 秒后"}
   - when: goroutine hello-* blocks on sleep
     mark: {en: "asleep", zh: "睡眠"}
     say:

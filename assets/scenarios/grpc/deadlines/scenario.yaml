@@ -42,6 +42,7 @@ story:
       en: "An order goes from customer to shop, stock and database. Its deadline of ${DEADLINE_MS} ms travels along: each passes on what is left."
       zh: "订单从顾客经商店、库存到数据库。${DEADLINE_MS} 毫秒的期限随之传递：每一层传下剩余的时间。"
   - when: at 300ms
+    if: DEADLINE_MS > 20
     look: database
     mark: {en: "orders come", zh: "订单到来"}
     say:

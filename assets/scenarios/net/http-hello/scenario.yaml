@@ -60,7 +60,7 @@ story:
     mark: {en: "all answered", zh: "全部回答"}
     say:
       - if: connections == 1 and answers == 3
-        en: "The other two took ${(now - answered) / 2} each. The client kept its connection, and so saved two handshakes."
-        zh: "另外两个各用了 ${(now - answered) / 2}。客户端保留了连接，省下两次握手。"
+        en: "The other two, after a pause, took one round trip each. The client kept its connection, and so saved two handshakes."
+        zh: "另外两个在停顿之后各用了一个往返。客户端保留了连接，省下两次握手。"
       - en: "Greetings: ${answers}. Connections: ${connections}. Each new connection costs a round trip."
         zh: "问候 ${answers} 次，连接 ${connections} 条。每条新连接都要多一个往返。"

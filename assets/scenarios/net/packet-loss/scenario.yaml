@@ -37,7 +37,7 @@ story:
       - {en: "about twice", zh: "大约两倍", if: took < BYTES * 1200ns}
       - {en: "many times", zh: "好几倍", if: took}
     truth: "${took}"
-  - when: at 60ms
+  - when: at 40ms
     if: BYTES > 15000
     look: sender
     mark: {en: "slow start", zh: "慢启动"}
@@ -51,7 +51,7 @@ story:
       en: "A packet is lost, and nobody is told. Missing data shows only as a gap in what is acknowledged; then it is sent again."
       zh: "一个包丢了，没有人得到通知。缺失的数据只表现为确认中的空缺；随后它会被重发。"
   - when: packet is lost
-    if: now > loss + 1s
+    if: now > loss + 1s and not took
     look: sender
     mark: {en: "more losses", zh: "继续丢包"}
     say:
