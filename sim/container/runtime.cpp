@@ -7,6 +7,7 @@
 #include "engine/sync/timer.h"
 #include "engine/task/concat.h"
 #include "engine/world/local.h"
+#include "sim/container/runtime_view.h"
 #include "sim/text/ascii.h"
 
 namespace sim::container {
@@ -21,6 +22,7 @@ struct WorldRegistry : engine::WorldLocal {
 };
 struct Runtimes : engine::WorldLocal {
   std::map<uint32_t, std::unique_ptr<Runtime>> by_machine;
+  std::map<uint32_t, Download> downloads;  // by machine; only views read them
 };
 
 /// Where the keys of a machine's containers begin, beside those of its other parts.
@@ -52,6 +54,20 @@ Runtime* runtime_of(const node::Machine& machine) {
   const auto& all = engine::world_local<Runtimes>().by_machine;
   const auto found = all.find(machine.id());
   return found == all.end() ? nullptr : found->second.get();
+}
+
+const Runtime* find_runtime(const engine::World& world, uint32_t machine) {
+  const auto* const all = engine::find_world_local<Runtimes>(world);
+  if (all == nullptr) return nullptr;
+  const auto found = all->by_machine.find(machine);
+  return found == all->by_machine.end() ? nullptr : found->second.get();
+}
+
+const Download* find_download(const engine::World& world, uint32_t machine) {
+  const auto* const all = engine::find_world_local<Runtimes>(world);
+  if (all == nullptr) return nullptr;
+  const auto found = all->downloads.find(machine);
+  return found == all->downloads.end() ? nullptr : &found->second;
 }
 
 Runtime& this_runtime() {
@@ -90,6 +106,7 @@ Task<Pulled> Runtime::pull(std::string name, OnPullStep on_step) {
   const auto tell = [&](PullStep::Kind kind, const Layer* layer) {
     if (on_step) on_step({kind, out.image.get(), layer});
   };
+  engine::world_local<Runtimes>().downloads[machine_.id()] = {wanted.familiar(), out.image.get()};
   tell(PullStep::Kind::kBegins, nullptr);
   for (const engine::Ref<Layer>& layer : out.image->layers()) {
     const bool is_here = images_.layers().contains(layer->diff_id());
@@ -104,6 +121,7 @@ Task<Pulled> Runtime::pull(std::string name, OnPullStep on_step) {
     }
     tell(PullStep::Kind::kDownloaded, layer.get());
   }
+  engine::world_local<Runtimes>().downloads.erase(machine_.id());
   images_.add_image(out.image, engine::now());
   images_.set_name(wanted, out.image->id());
   changed_.advance();
@@ -212,6 +230,7 @@ Container* Runtime::find(std::string_view id_or_name) const {
 }
 
 void Runtime::machine_crashed() {
+  engine::world_local<Runtimes>().downloads.erase(machine_.id());
   arrivals_.clear();
   last_arrival_ = {};
   for (const engine::Ref<Container>& container : all_) container->machine_crashed();

@@ -44,6 +44,14 @@ Daemon& this_daemon() {
   return *place;
 }
 
+std::vector<const Daemon*> find_daemons(const engine::World& world) {
+  std::vector<const Daemon*> out;
+  if (const auto* const all = engine::find_world_local<Daemons>(world)) {
+    for (const auto& [machine, daemon] : all->by_machine) out.push_back(daemon.get());
+  }
+  return out;
+}
+
 Daemon::Daemon(Runtime& runtime)
     : runtime_(runtime),
       nat_(runtime.network().network(), runtime.network(),

@@ -142,5 +142,7 @@ class Daemon final : public node::Device, public ContainerObserver {
 
 /// That of the machine that the running goroutine's process is on, made when it is first asked for.
 Daemon& this_daemon();
+/// For views: those that there are, by their machines. REQUIRES: outside any scope.
+std::vector<const Daemon*> find_daemons(const engine::World& world);
 
 }  // namespace sim::container::docker

@@ -4,6 +4,7 @@
 #include "engine/task/go.h"
 #include "engine/task/print.h"
 #include "sim/k8s/api/time.h"
+#include "sim/k8s/client/candidates.h"
 #include "sim/node/clock.h"
 
 namespace sim::k8s {
@@ -55,6 +56,11 @@ class Elector {
   void observe(const Value& lease) {
     seen_ = lease;
     seen_at_ = engine::now();
+    const engine::Process& process = engine::current_process();
+    const bool leads = lease["spec"]["holderIdentity"].text() == options_.identity;
+    const engine::Duration length = leads ? options_.renew_deadline : options_.lease;
+    engine::world_local<Candidates>().all[{key_of(lease), std::string(process.host_name())}] = {
+        process.id(), leads, seen_at_ + length, length};
   }
   [[nodiscard]] Value record(const Value& before) const {
     const std::string now = micro_time_text(node::unix_nano());

@@ -10,8 +10,6 @@
 namespace sim::k8s::view {
 namespace {
 
-constexpr std::string_view kPodKeys = "/registry/pods/";
-constexpr std::string_view kNodeKeys = "/registry/nodes/";
 /// Taints that say what a node's conditions say already begin with this.
 constexpr std::string_view kConditionTaint = "node.kubernetes.io/";
 
@@ -105,12 +103,56 @@ void judge(const Value& pod, PodView& out) {
   }
 }
 
+void read_family(const Value& pod, PodView& out) {
+  out.family = out.name;
+  const std::string_view owner = controller_of(pod)["name"].text();
+  if (owner.empty() || out.name.size() <= owner.size() || !out.name.starts_with(owner)) return;
+  out.family = owner;
+  out.tag = out.name.substr(owner.size() + 1);
+  const std::string_view hash = labels_of(pod)["pod-template-hash"].text();
+  if (!hash.empty() && owner.size() > hash.size())
+    out.family.resize(owner.size() - hash.size() - 1);
+  // A StatefulSet's label has the revision's whole name, a DaemonSet's its end.
+  const std::string_view revision = labels_of(pod)["controller-revision-hash"].text(hash);
+  out.version = out.space + "/" + out.family + "-";
+  out.version += revision.substr(revision.rfind('-') + 1);
+}
+
+std::string_view message_of(const Value& pod) {
+  for (const Value& each : pod["status"]["containerStatuses"].items()) {
+    const std::string_view message = each["state"]["waiting"]["message"].text();
+    if (!message.empty()) return message;
+  }
+  return pod["status"]["message"].text(condition_of(pod, "PodScheduled")["message"].text());
+}
+
 auto place_of(std::vector<const PodView*>& all, const PodView& pod) {
   return std::lower_bound(all.begin(), all.end(), &pod,
                           [](const PodView* a, const PodView* b) { return a->key < b->key; });
 }
 
 }  // namespace
+
+int64_t restarts_of(const Value& pod) {
+  int64_t sum = 0;
+  for (const Value& each : pod["status"]["containerStatuses"].items()) {
+    sum += each["restartCount"].integer();
+  }
+  return sum;
+}
+
+PodView look_at_pod(const Value& object) {
+  PodView pod;
+  pod.space = namespace_of(object);
+  pod.name = name_of(object);
+  pod.node = object["spec"]["nodeName"].text();
+  pod.requested = requests_of(object["spec"]);
+  pod.restarts = restarts_of(object);
+  pod.message = message_of(object);
+  read_family(object, pod);
+  judge(object, pod);
+  return pod;
+}
 
 std::string_view kind_prefix(std::string_view key, const Value& object) {
   size_t behind = name_of(object).size();
@@ -223,16 +265,8 @@ void ClusterView::take_pod(const std::string& key, const Value& object) {
   const auto [at, is_new] = pods_.try_emplace(key);
   PodView& pod = at->second;
   if (!is_new) unplace(pod);
+  pod = look_at_pod(object);
   pod.key = key;
-  pod.space = namespace_of(object);
-  pod.name = name_of(object);
-  pod.node = object["spec"]["nodeName"].text();
-  pod.requested = requests_of(object["spec"]);
-  pod.restarts = 0;
-  for (const Value& each : object["status"]["containerStatuses"].items()) {
-    pod.restarts += each["restartCount"].integer();
-  }
-  judge(object, pod);
   place(pod);
 }
 

@@ -20,6 +20,14 @@
 
 namespace sim::k8s::view {
 
+/// Where the keys of some kinds begin in the store.
+inline constexpr std::string_view kPodKeys = "/registry/pods/";
+inline constexpr std::string_view kNodeKeys = "/registry/nodes/";
+inline constexpr std::string_view kServiceKeys = "/registry/services/";
+inline constexpr std::string_view kLeaseKeys = "/registry/coordination.k8s.io/leases/";
+/// The namespace of what belongs to the cluster itself.
+inline constexpr std::string_view kSystemSpace = "kube-system";
+
 enum class PodLook : uint8_t {
   kReady,     // runs, and takes requests
   kStarting,  // has a node, but is not ready
@@ -46,7 +54,17 @@ struct PodView {
   bool has_ended = false;  // and holds no room on its node any more
   Amounts requested;
   int64_t restarts = 0;
+  std::string family;   // "web" of web-5d9c7b-k8rtd; of a pod on its own, its name
+  std::string tag;      // "k8rtd"; may be empty
+  std::string version;  // "namespace/name" of the ReplicaSet or ControllerRevision that it is of
+  std::string message;  // why it waits or has failed, as its status says
+
+  /// "web-k8rtd"
+  [[nodiscard]] std::string short_name() const { return tag.empty() ? family : family + "-" + tag; }
 };
+/// Without its key.
+PodView look_at_pod(const json::Value& object);
+int64_t restarts_of(const json::Value& pod);
 
 struct NodeView {
   std::string key;  // empty: there is no such node any more, but pods that were bound to it

@@ -15,4 +15,9 @@ namespace sim::k8s::view {
 std::vector<scheduler::Explanation> decisions_about(const engine::World& world,
                                                     std::string_view pod);
 
+/// The last of those where it lies in the world, to be read before the next step; null: none.
+const scheduler::Explanation* last_decision(const engine::World& world, std::string_view pod);
+/// When it was made, if its scheduler's clock was right.
+engine::Instant instant_of(const scheduler::Explanation& decision);
+
 }  // namespace sim::k8s::view

@@ -10,7 +10,7 @@ namespace {
 using causes::Journal;
 using causes::Write;
 
-constexpr size_t kLinksMost = 40;
+constexpr size_t kLinksMost = 200;
 constexpr size_t kDifferencesMost = 4;
 
 const StoreEvent* change_at(const LocalStore& store, int64_t revision) {
@@ -75,6 +75,10 @@ void describe(const StoreEvent& change, ChangeView& out) {
   out.key = change.key;
   out.kind = kind_of(change.value);
   out.name = key_of(change.value);
+  out.gist = gist_of(change);
+  if (condition_of(change.value, "Ready")["status"].text() == "Unknown" && out.kind == "Node") {
+    out.lost_node = out.name;
+  }
   if (out.type == ChangeType::kChanged) {
     out.differences = differences(change.previous, change.value, kDifferencesMost);
   }
@@ -99,6 +103,11 @@ ChangeView view_of(const LocalStore& store, const Journal* journal, int64_t revi
   out.at = write->at;
   out.step = write->step;
   out.how = write->cause.kind;
+  // The controller of nodes, which goes by the clock, is the only one to say so of pods.
+  if (out.kind == "Pod" && !write->cause && !out.client.starts_with("kubelet") &&
+      condition_is_true(change->previous, "Ready") && !condition_is_true(change->value, "Ready")) {
+    out.lost_node = change->value["spec"]["nodeName"].text();
+  }
   return out;
 }
 

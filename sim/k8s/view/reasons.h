@@ -14,6 +14,7 @@
 
 #include "engine/world/world.h"
 #include "sim/k8s/client/causes.h"
+#include "sim/k8s/view/gist.h"
 
 namespace sim::k8s::view {
 
@@ -27,6 +28,9 @@ struct ChangeView {
   std::string kind;                        // "Pod"
   std::string name;                        // "namespace/name" or "name"
   std::vector<std::string> differences;
+  Gist gist;
+  /// The node that it is, or that it is on, if the change takes that for lost.
+  std::string lost_node;
 
   bool has_writer = false;
   bool is_unanswered = false;  // whoever wrote it waits for the answer, and is not known yet
