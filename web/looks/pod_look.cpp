@@ -10,48 +10,10 @@ using sim::k8s::view::NodeView;
 using sim::k8s::view::PodLook;
 using sim::k8s::view::PodView;
 
-namespace {
-
-struct PodSign {
-  const char* word;
-  ImU32 ui::Palette::* color;
-};
-/// By PodLook.
-constexpr PodSign kPodSigns[] = {
-    {"ready", &ui::Palette::running},   {"not ready", &ui::Palette::ready},
-    {"no node", &ui::Palette::waiting}, {"terminating", &ui::Palette::sleeping},
-    {"failing", &ui::Palette::failed},  {"completed", &ui::Palette::done}};
-
-}  // namespace
-
-const char* pod_word(PodLook look) {
-  return kPodSigns[static_cast<size_t>(look)].word;
-}
-
-void draw_pod(PodLook look, ImVec2 center, float size) {
-  const ImU32 color = colors.*kPodSigns[static_cast<size_t>(look)].color;
-  constexpr float kShapesFrom = 6.0F;
-  const float r = size * 0.5F;
-  const ImVec2 half(r, r);
-  if (size < kShapesFrom) return canvas().AddRectFilled(center - half, center + half, color);
-  const float line = size < 9 ? 1.4F : 1.8F;
-  const float round = size * 0.22F;
-  if (look == PodLook::kStarting) {
-    const ImVec2 inner(r - 0.5F, r - 0.5F);
-    canvas().AddRect(center - inner, center + inner, color, round, line);
-    canvas().AddRectFilled(center - ImVec2(r - 1, 0), center + ImVec2(r - 1, r - 1), color,
-                           size * 0.12F);
-  }
-  if (look == PodLook::kPending) canvas().AddCircle(center, r - 0.5F, color, 0, line);
-  const ui::Stroke strokes[] = {
-      {PodLook::kReady, ui::Stroke::kBar, {-1, -1, 1, 1}, 0, round},
-      {PodLook::kEnding, ui::Stroke::kTriangle, {-1, -0.7F, 1, -0.7F, 0, 1}},
-      {PodLook::kFailing, ui::Stroke::kLine, {-0.85F, -0.85F, 0.85F, 0.85F}, line + 0.8F},
-      {PodLook::kFailing, ui::Stroke::kLine, {-0.85F, 0.85F, 0.85F, -0.85F}, line + 0.8F},
-      {PodLook::kDone, ui::Stroke::kLine, {-0.8F, 0, -0.2F, 0.7F}, line + 0.4F},
-      {PodLook::kDone, ui::Stroke::kLine, {-0.2F, 0.7F, 0.9F, -0.7F}, line + 0.4F},
-  };
-  ui::draw_sign(strokes, static_cast<size_t>(look), center, size, color);
+ImU32 pod_color(PodLook look) {
+  const ImU32 by_look[] = {colors.running,  colors.ready,  colors.waiting,
+                           colors.sleeping, colors.failed, colors.done};
+  return by_look[static_cast<size_t>(look)];
 }
 
 std::string cpu_text(int64_t milli) {

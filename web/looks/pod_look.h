@@ -1,4 +1,4 @@
-// web/looks/pod_look.h: how the panels of a cluster draw and name pods, nodes and amounts.
+// web/looks/pod_look.h: the colours of pods, and words for pods, nodes and amounts.
 
 #pragma once
 
@@ -10,10 +10,7 @@
 
 namespace web {
 
-const char* pod_word(sim::k8s::view::PodLook look);
-/// A state has a colour and a shape, so that neither is needed alone. Within a square of `size`
-/// around `center`; below a few pixels only the colour is left.
-void draw_pod(sim::k8s::view::PodLook look, ImVec2 center, float size);
+ImU32 pod_color(sim::k8s::view::PodLook look);
 
 /// "250m", "1.5"
 std::string cpu_text(int64_t milli);

@@ -89,10 +89,9 @@ void kind_choice(App& app, float width) {
 void name_cell(const std::string& key, const std::string& prefix, bool selected) {
   const ObjectName name = parse_key(key, prefix);
   const float room = ImGui::GetContentRegionAvail().x;
-  const ui::Letters letters({ui::Face::kBody, ui::kTextSize - 1},
-                            selected ? colors.accent : colors.text);
+  const ui::Letters letters(ui::kPlain, selected ? colors.accent : colors.text);
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  ImGui::TextUnformatted(ui::fitted(name.name, room).c_str());
+  ImGui::TextUnformatted(ui::fitted_middle(name.name, room).c_str());
   ui::hint(name.text());
   if (name.space == "default") return;
   ui::draw_aside(name.space, {ImGui::GetItemRectMax().x, at.y + 1}, at.x + room);
@@ -104,6 +103,9 @@ std::vector<size_t> columns_shown(const ObjectTable& table, float width) {
   for (size_t i = 0; i < table.columns.size(); ++i) {
     if (!table.columns[i].is_wide || width >= kWideFrom) shown.push_back(i);
   }
+  // Names need their room.
+  constexpr float kColumnLeast = 90;
+  shown.resize(std::min(shown.size(), static_cast<size_t>(std::max(width / kColumnLeast, 2.0F))));
   return shown;
 }
 
@@ -122,7 +124,7 @@ void draw_row(App& app, const Listing& listing, const std::vector<size_t>& shown
   ImGui::SameLine(0, 0);
   ImGui::SetCursorPosY(y);
   name_cell(key, listing.prefix, selected);
-  const ui::Letters letters(ui::kSmall, colors.muted);
+  const ui::Letters letters(ui::kPlain, colors.muted);
   for (const size_t column : shown) {
     if (column == 0) continue;
     ImGui::TableNextColumn();
@@ -201,10 +203,19 @@ void mirror_table(App& app, const Listing& listing) {
 void web::panels::objects(App& app) {
   using namespace objects_panel;
   if (app.session().cluster().kinds().empty()) {
-    return ui::empty_panel("objects.none",
-                           "The API server has no objects yet. Play, or step forward.");
+    ui::note("objects.none", "The API server has no objects yet.");
+    return offer_running_cluster(app, "objects.run");
   }
+  const bool has_object = !app.selection.object.empty();
+  // A door has room for the list or for one object.
+  if (has_object && !app.desk.more_open) return object_detail(app);
   static Listing listing;
+  // Rather than an empty list, a kind that there is.
+  const auto& kinds = app.session().cluster().kinds();
+  if (std::string& prefix = app.desk.objects.kind_prefix; !has_object && !kinds.contains(prefix)) {
+    prefix = kinds.contains(sim::k8s::view::kNodeKeys) ? std::string(sim::k8s::view::kNodeKeys)
+                                                       : kinds.begin()->first;
+  }
   const bool is_visible = ui::visible();
   const float width = is_visible ? ImGui::GetContentRegionAvail().x : 300;
   kind_choice(app, std::floor(width * 0.56F));
@@ -215,7 +226,6 @@ void web::panels::objects(App& app) {
     app.later([filter](App& a) { a.desk.objects.filter = filter; });
   }
   follow(app, listing);
-  const bool has_object = !app.selection.object.empty();
   if (is_visible) {
     const float room = ImGui::GetContentRegionAvail().y;
     if (listing.keys.empty()) {

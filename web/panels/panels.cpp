@@ -8,7 +8,7 @@ constexpr Panel kPanels[] = {
     {"setup", "Change", setup, Region::kRun},
     {"branches", "Branches", branches, Region::kRun},
     {"stops", "Stops", stops, Region::kRun},
-    {"cluster", "Cluster", cluster, Region::kPictures, Needs::kCluster},
+    {"cluster", "Stage", nullptr, Region::kPictures},  // links know it by that name
     {"topology", "Network", topology, Region::kPictures, Needs::kNetwork, true},
     {"lanes", "Timeline", lanes, Region::kPictures},
     {"charts", "Charts", charts, Region::kPictures},

@@ -63,7 +63,6 @@ void source(App& app);
 void topology(App& app);
 void connections(App& app);
 void waterfall(App& app);
-void cluster(App& app);
 void objects(App& app);
 void scheduling(App& app);
 void why(App& app);
@@ -74,6 +73,8 @@ std::string branch_title(const Session& session, const engine::Timeline::BranchI
 /// Parts of panels. The selected object's YAML, with what can be done to it, in the rest of the
 /// present window. REQUIRES: an object is selected.
 void object_detail(App& app);
+/// The button of a panel that has nothing to tell before the cluster has come up.
+void offer_running_cluster(App& app, const char* id);
 /// Headers and payload of a packet of `flow`, as far as they are known at the session's position,
 /// each range of bytes beside what it means.
 void packet_bytes(App& app, const Flow& flow, const FlowPacket& packet);

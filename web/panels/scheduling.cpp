@@ -11,8 +11,8 @@
 #include <cmath>
 
 #include "sim/k8s/view/decisions.h"
-#include "sim/node/clock.h"
 #include "web/panels/panels.h"
+#include "web/run/causes.h"
 
 namespace web::panels::scheduling_panel {
 namespace {
@@ -25,7 +25,7 @@ using sim::k8s::scheduler::kScores;
 using sim::k8s::scheduler::NodeExplanation;
 using sim::k8s::scheduler::PluginScore;
 
-constexpr float kRow = 26;
+constexpr float kRow = 38;  // a refusal has two lines
 constexpr size_t kMirrored = 30;
 
 /// By kScores.
@@ -61,6 +61,8 @@ const Reading& read(App& app) {
   std::string pod = selected_pod(app);
   if (reading.hash == hash && reading.pod == pod) return reading;
   reading = {hash, pod, sim::k8s::view::decisions_about(app.session().world(), pod), {}};
+  if (reading.decisions.empty())
+    reading.decisions = sim::k8s::view::decisions_about(app.session().world(), {});
   if (reading.decisions.empty()) return reading;
   const Explanation& last = reading.decisions.back();
   for (size_t i = 0; i < last.nodes.size(); ++i) reading.order.push_back(i);
@@ -88,7 +90,7 @@ std::string refusal_words(const NodeExplanation& node) {
 }
 
 std::string summary(const Explanation& decision, size_t tries) {
-  const engine::Instant at{decision.at_ns - sim::node::Clock({}).unix_ns({})};
+  const engine::Instant at = sim::k8s::view::instant_of(decision);
   const auto passed =
       std::count_if(decision.nodes.begin(), decision.nodes.end(),
                     [](const NodeExplanation& n) { return n.code == Code::kSuccess; });
@@ -97,14 +99,14 @@ std::string summary(const Explanation& decision, size_t tries) {
     words += (words.empty() ? "" : " ") + ui::tr(sentence);
   };
   if (!decision.chosen.empty()) {
-    say(fmt::format("Went to {} at {}.", decision.chosen, clock_text(at)));
+    say(fmt::format("Went to {} at {}.", decision.chosen, length_text(at - engine::Instant{})));
     say(fmt::format("{} of {} nodes passed the filters.", passed, decision.nodes.size()));
     if (passed == 1) say("There was nothing to score.");
     if (decision.ties > 1) {
       say(fmt::format("{} had the highest score: a draw decided.", decision.ties));
     }
   } else {
-    say(fmt::format("Fits nowhere at {}.", clock_text(at)));
+    say(fmt::format("Fits nowhere at {}.", length_text(at - engine::Instant{})));
     if (!decision.nominated.empty()) {
       say(fmt::format("It makes room on {} and pushes away {}.", decision.nominated,
                       decision.victims.empty() ? "nobody" : joined(decision.victims)));
@@ -133,7 +135,7 @@ void draw_score(int plugin, const PluginScore& score) {
   }
   const auto most = static_cast<float>(kMaxNodeScore * kScores[static_cast<size_t>(plugin)].weight);
   const float share = std::clamp(static_cast<float>(score.weighted) / most, 0.0F, 1.0F);
-  const ImVec2 low(at.x, at.y + kRow - 9);
+  const ImVec2 low(at.x, at.y + 20);
   canvas().AddRectFilled({low.x, low.y - 3}, {low.x + width, low.y}, ui::faded(colors.ready, 0.14F),
                          1.5F);
   canvas().AddRectFilled({low.x, low.y - 3}, {low.x + width * share, low.y}, colors.ready, 1.5F);
@@ -195,7 +197,9 @@ void draw_row(App& app, const Explanation& decision, const NodeExplanation& node
     const ImVec2 bottom = canvas().GetClipRectMax();
     canvas().PushClipRect({at.x, std::max(at.y, top.y)}, {right, std::min(at.y + kRow, bottom.y)},
                           false);
-    ui::draw_text(at + ImVec2(0, 1), words, ui::kSmall, colors.muted, right - at.x);
+    std::string_view reasons = words;
+    ui::draw_text(at, ui::cut_off(reasons, ':'), ui::kStrong, colors.text, right - at.x);
+    ui::draw_text(at + ImVec2(0, 15), reasons.substr(1), ui::kPlain, colors.muted, right - at.x);
     canvas().PopClipRect();
     if (ImGui::IsMouseHoveringRect(at, {right, at.y + kRow - 6}, false) &&
         ImGui::IsWindowHovered()) {
@@ -213,16 +217,20 @@ void draw_row(App& app, const Explanation& decision, const NodeExplanation& node
   }
 }
 
-/// Those that had something to say, where there is no room for all.
+/// Those that tell the nodes apart, where there is no room for all.
 std::vector<int> plugins_shown(const Explanation& decision, float width) {
   constexpr float kForAll = 640;
   std::vector<int> out;
   for (int plugin = 0; plugin < kScorePlugins; ++plugin) {
-    const bool speaks =
-        std::any_of(decision.nodes.begin(), decision.nodes.end(), [&](const NodeExplanation& node) {
-          return node.code == Code::kSuccess && !node.scores[static_cast<size_t>(plugin)].skipped;
-        });
-    if (speaks || width >= kForAll) out.push_back(plugin);
+    std::optional<int64_t> last;
+    bool differs = false;
+    for (const NodeExplanation& node : decision.nodes) {
+      if (node.code != Code::kSuccess) continue;
+      const int64_t score = node.scores[static_cast<size_t>(plugin)].weighted;
+      differs = differs || last.value_or(score) != score;
+      last = score;
+    }
+    if (differs || width >= kForAll) out.push_back(plugin);
   }
   return out;
 }
@@ -237,8 +245,8 @@ void draw_matrix(App& app, const Reading& reading) {
   const std::string id = "matrix" + std::to_string(plugins.size());
   if (ImGui::BeginTable(id.c_str(), static_cast<int>(plugins.size()) + 2, kFlags)) {
     ImGui::TableSetupScrollFreeze(0, 1);
-    ImGui::TableSetupColumn("Node", ImGuiTableColumnFlags_WidthStretch, 1.9F);
-    ImGui::TableSetupColumn("Score", ImGuiTableColumnFlags_WidthFixed, 52);
+    ImGui::TableSetupColumn("Node", ImGuiTableColumnFlags_WidthFixed, 92);
+    ImGui::TableSetupColumn("Score", ImGuiTableColumnFlags_WidthStretch, 1);
     for (const int plugin : plugins) {
       ImGui::TableSetupColumn(kShortNames[plugin], ImGuiTableColumnFlags_WidthStretch, 1);
     }
@@ -279,16 +287,24 @@ void web::panels::scheduling(App& app) {
   using namespace scheduling_panel;
   const Reading& reading = read(app);
   if (reading.decisions.empty()) {
-    return ui::empty_panel(
-        "scheduling.none",
-        reading.pod.empty()
-            ? "The scheduler has not decided on a pod yet. Play, or step forward."
-            : "Nothing is known of how " + reading.pod +
-                  " was scheduled: nobody has yet, it was too long ago, or the cluster is "
-                  "too large to keep it.");
+    ui::note("scheduling.none",
+             "No decision of the scheduler is known. It filters the nodes, scores those that are "
+             "left, and takes the best.");
+    if (app.session().cluster().nodes().empty())
+      return offer_running_cluster(app, "scheduling.run");
+    return app.later_if(
+        ui::button("scheduling.make", {.label = "Make a pod for it", .primary = true}), [](App& a) {
+          a.console.ask_kubectl("run trial --image=orrery/pause:1");
+          const engine::Instant until = a.session().now() + engine::kSecond;
+          a.player.hurry([until](const Session& session) { return session.now() > until; });
+        });
   }
   const Explanation& decision = reading.decisions.back();
-  ui::title("scheduling.pod", decision.pod);
+  if (!reading.pod.empty() && reading.pod != decision.pod) {
+    ui::note("scheduling.other", "Nothing is known of how " + reading.pod +
+                                     " was scheduled. This is the latest decision.");
+  }
+  ui::title("scheduling.pod", decision.pod, 17);
   ui::note("scheduling.summary", summary(decision, reading.decisions.size()));
   mirror_matrix(reading);
   if (ui::visible()) draw_matrix(app, reading);

@@ -145,8 +145,23 @@ void Session::recall_last_life() {
   timeline_->seek(here);
 }
 
+const sim::k8s::view::Chronicle& Session::chronicle() const {
+  return records_[timeline_->active_branch()].chronicle;
+}
+
+const sim::container::docker::Logbook& Session::logbook() const {
+  return records_[timeline_->active_branch()].logbook;
+}
+
+void Session::keep_records() {
+  Records& records = records_[timeline_->active_branch()];
+  if (has_cluster()) records.chronicle.catch_up(world(), scenario().kubernetes->members[0].name);
+  records.logbook.catch_up(world());
+}
+
 bool Session::step() {
   if (!timeline_->forward()) return false;
+  keep_records();
   Capture& capture = captures_[timeline_->active_branch()];
   if (position() > capture.steps()) capture.catch_up(run_->world(), has_network_);
   engine::EventNames& names = names_[history_branch_];
@@ -247,6 +262,7 @@ bool Session::intervene(const std::string& input) {
   const engine::TraceLog::Place from{run_->world().state().events(), position(), now()};
   const bool found = timeline_->intervene(input);
   follow_fork(branch, from);
+  keep_records();
   captures_[timeline_->active_branch()].catch_up(run_->world(), has_network_);
   look_ahead();
   return found;
@@ -275,6 +291,8 @@ void Session::change_inputs(std::vector<engine::Input> inputs, const std::string
 void Session::follow_fork(uint32_t branch, const engine::TraceLog::Place& from) {
   const uint32_t active = timeline_->active_branch();
   if (active == branch) return;
+  const Records& past = records_[branch];
+  records_[active] = {past.chronicle.until(from, world()), past.logbook.until(from.step)};
   stories_.emplace(active, stories_.at(branch).until(from));
   captures_[active] = captures_[branch].until(from);
 }

@@ -17,6 +17,8 @@
 
 #include "engine/timeline/timeline.h"
 #include "engine/view/view.h"
+#include "sim/container/docker/view.h"
+#include "sim/k8s/view/chronicle.h"
 #include "sim/k8s/view/cluster_view.h"
 #include "sim/net/net_view.h"
 #include "sim/node/model_view.h"
@@ -103,6 +105,9 @@ class Session {
   /// Whether the run has a Kubernetes cluster, and its nodes and pods as they are now.
   [[nodiscard]] bool has_cluster() const { return spec_.scenario.kubernetes.has_value(); }
   [[nodiscard]] const sim::k8s::view::ClusterView& cluster() const { return cluster_; }
+  /// What has happened to it on this branch, and to Docker's containers, as far as it is known.
+  [[nodiscard]] const sim::k8s::view::Chronicle& chronicle() const;
+  [[nodiscard]] const sim::container::docker::Logbook& logbook() const;
   /// What was sent on this branch, as far as it is known.
   [[nodiscard]] const Capture& capture() const;
   [[nodiscard]] const Conversations& conversations() const;
@@ -156,6 +161,7 @@ class Session {
   /// too.
   void follow_fork(uint32_t branch, const engine::TraceLog::Place& from);
   bool step();
+  void keep_records();
   /// Steps on to `position` from what is captured, so that nothing is missed.
   void advance_to(uint64_t position);
   /// Runs on for a moment and comes back, so that what follows is known.
@@ -179,6 +185,11 @@ class Session {
   sim::k8s::view::ClusterView cluster_;
   LastLife last_life_;
   bool is_lifeless_ = false;
+  struct Records {
+    sim::k8s::view::Chronicle chronicle;
+    sim::container::docker::Logbook logbook;
+  };
+  mutable std::map<uint32_t, Records> records_;  // by branch
   bool has_network_ = false;
   uint32_t history_branch_ = 0;
   uint64_t moves_ = 0;

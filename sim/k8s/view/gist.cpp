@@ -43,7 +43,7 @@ Gist gist_of(const StoreEvent& change) {
       is_ready != condition_is_true(was, "Ready")) {
     return {name + " now counts as " + (is_ready ? "Ready" : "NotReady")};
   }
-  if (differs("taints")) return {name + " got other taints", false};
+  if (differs("taints")) return {name + " got other taints", false, false};
   return {name + " changed", false, false};
 }
 
