@@ -95,10 +95,12 @@ int print_manual();
 
 /// A scenario of the gallery by its name, or one from a file, ready to start.
 struct Opened {
-  scenario::Scenario scenario;
+  scenario::RunSpec spec;
   std::string text;
 };
-Opened open_scenario(const std::string& name_or_file);
+/// `knobs` are what each `--set` of `verb` says.
+Opened open_scenario(const std::string& name_or_file, std::string_view verb = {},
+                     const std::vector<std::string>& knobs = {});
 /// Does what each `--set NAME=VALUE` says.
 void set_knobs(std::string_view verb, const std::vector<std::string>& settings,
                scenario::Scenario& scenario);

@@ -352,10 +352,9 @@ uint64_t jobs_of(const std::string& text, uint64_t seeds) {
 
 int explore(const Arguments& arguments) {
   Exploration wanted;
-  Opened opened = open_scenario(arguments.name);
-  set_knobs("explore", arguments.knobs, opened.scenario);
-  wanted.inputs = read_inputs("explore", arguments.inputs, opened.scenario);
-  wanted.spec.scenario = std::move(opened.scenario);
+  Opened opened = open_scenario(arguments.name, "explore", arguments.knobs);
+  wanted.spec = std::move(opened.spec);
+  wanted.inputs = read_inputs("explore", arguments.inputs, wanted.spec.scenario);
   wanted.text = std::move(opened.text);
   wanted.spec.policy = read_strategy(arguments.strategy);
   wanted.seeds = read_seeds("explore: --seeds", arguments.seeds);

@@ -17,7 +17,7 @@ int list(bool as_json) {
     width = std::max(width, entry.name.size());
   }
   for (const scenario::GalleryEntry& entry : scenario::gallery()) {
-    const scenario::Scenario scenario = open_scenario(std::string(entry.name)).scenario;
+    const scenario::Scenario scenario = open_scenario(std::string(entry.name)).spec.scenario;
     if (!as_json) {
       print_out(fmt::format("{:{}} {}\n", entry.name, width, scenario.title));
       continue;

@@ -10,6 +10,7 @@
 
 #include "sim/cli/cli.h"
 #include "sim/scenario/gallery.h"
+#include "sim/scenario/open.h"
 #include "sim/scenario/units.h"
 #include "sim/scenario/wording.h"
 #include "sim/text/ascii.h"
@@ -26,15 +27,6 @@ bool is_file_name(const std::string& name) {
   return !scenario::find_in_gallery(name) && std::filesystem::is_regular_file(name, error);
 }
 
-// `mutex` for `go/mutex`; else what is spelt alike.
-std::string guess_of(std::string_view name, const std::vector<std::string_view>& names) {
-  const std::string ending = fmt::format("/{}", name);
-  for (const std::string_view known : names) {
-    if (known.ends_with(ending)) return fmt::format(" (did you mean \"{}\"?)", known);
-  }
-  return scenario::did_you_mean(name, names);
-}
-
 bool write_to(std::FILE* stream, std::string_view text) {
   return std::fwrite(text.data(), 1, text.size(), stream) == text.size() &&
          std::fflush(stream) == 0;
@@ -47,38 +39,24 @@ std::span<const programs::Program>& own_programs() {
   return own;
 }
 
-Opened open_scenario(const std::string& name_or_file) {
-  Opened opened;
-  std::string file = name_or_file;
+Opened open_scenario(const std::string& name_or_file, std::string_view verb,
+                     const std::vector<std::string>& knobs) {
+  scenario::Request request{.name = name_or_file, .knobs = knobs, .programs = own_programs()};
+  std::string text;
   if (is_file_name(name_or_file)) {
-    opened.text = read_file(name_or_file);
-    if (name_or_file == kStandardStream) file = "stdin.yaml";
+    request.text = text = read_file(name_or_file);
+    if (name_or_file == kStandardStream) request.name = "stdin.yaml";
   } else if (const auto entry = scenario::find_in_gallery(name_or_file)) {
-    file = entry->file;
-    opened.text = entry->text;
-  } else {
-    std::vector<std::string_view> names;
-    for (const scenario::GalleryEntry& known : scenario::gallery()) names.push_back(known.name);
-    throw UsageError(fmt::format(
-        "there is no scenario {}{}; `orrery list` shows them all, and a file ends in .yaml",
-        scenario::in_quotes(name_or_file), guess_of(name_or_file, names)));
+    text = entry->text;
   }
-  scenario::Parsed parsed = scenario::parse(file, opened.text);
-  std::vector<scenario::Problem> problems;
-  if (parsed) {
-    parsed.value().programs = own_programs();
-    problems = scenario::problems_of(parsed.value());
-  } else {
-    problems = parsed.error();
+  auto spec = scenario::open(request);
+  if (spec) return {std::move(spec.value()), std::move(text)};
+  const auto& [part, message] = spec.error();
+  if (part == scenario::Refusal::Part::kName) {
+    throw UsageError(message + "; `orrery list` shows them all, and a file ends in .yaml");
   }
-  if (!problems.empty()) {
-    std::string text = scenario::format_problems(problems);
-    text.pop_back();
-    throw UsageError(text);
-  }
-  opened.scenario = std::move(parsed.value());
-  if (!is_file_name(name_or_file)) opened.scenario.name = name_or_file;
-  return opened;
+  const bool is_knob = part == scenario::Refusal::Part::kKnob;
+  throw UsageError(is_knob ? fmt::format("{}: --set: {}", verb, message) : message);
 }
 
 void set_knobs(std::string_view verb, const std::vector<std::string>& settings,

@@ -277,11 +277,9 @@ struct RunArguments {
 };
 
 int run(const RunArguments& arguments) {
-  Opened opened = open_scenario(arguments.name);
-  scenario::RunSpec spec;
-  set_knobs("run", arguments.knobs, opened.scenario);
+  Opened opened = open_scenario(arguments.name, "run", arguments.knobs);
+  scenario::RunSpec& spec = opened.spec;
   spec.seed = read_whole_number("--seed", arguments.seed);
-  spec.policy = opened.scenario.policy.value_or(engine::Policy::kFifo);
   if (!arguments.policy.empty()) spec.policy = read_policy("--policy", arguments.policy);
   if (!arguments.until.empty()) {
     spec.until = engine::Instant{read_duration_ns("--until", arguments.until)};
@@ -289,7 +287,6 @@ int run(const RunArguments& arguments) {
   if (!arguments.max_steps.empty()) {
     spec.max_steps = read_whole_number("--max-steps", arguments.max_steps);
   }
-  spec.scenario = std::move(opened.scenario);
   Timed inputs = read_inputs("run", arguments.inputs, spec.scenario);
   return run_spec(std::move(spec), opened.text, arguments.output, std::move(inputs));
 }

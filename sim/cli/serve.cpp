@@ -89,18 +89,14 @@ std::vector<Endpoint> endpoints_of(const ServeArguments& arguments,
   return endpoints;
 }
 
-scenario::RunSpec spec_of(const ServeArguments& arguments, scenario::Scenario scenario) {
-  scenario::RunSpec spec;
-  set_knobs("serve", arguments.knobs, scenario);
+scenario::RunSpec spec_of(const ServeArguments& arguments, scenario::RunSpec spec) {
   spec.seed = read_whole_number("--seed", arguments.seed);
-  spec.policy = scenario.policy.value_or(engine::Policy::kFifo);
   if (!arguments.policy.empty()) spec.policy = read_policy("--policy", arguments.policy);
   // A served scenario goes on for as long as somebody may come.
   spec.until = engine::kEndOfTime;
   if (!arguments.until.empty()) {
     spec.until = engine::Instant{read_duration_ns("--until", arguments.until)};
   }
-  spec.scenario = std::move(scenario);
   return spec;
 }
 
@@ -164,8 +160,8 @@ bool begin_recording(const std::string& path, Recording& recording) {
 }
 
 int serve(const ServeArguments& arguments) {
-  Opened opened = open_scenario(arguments.name);
-  scenario::RunSpec spec = spec_of(arguments, std::move(opened.scenario));
+  Opened opened = open_scenario(arguments.name, "serve", arguments.knobs);
+  scenario::RunSpec spec = spec_of(arguments, std::move(opened.spec));
   Gateway::Options options;
   options.speed = read_speed(arguments.speed);
   options.until = spec.until.value_or(engine::kEndOfTime);

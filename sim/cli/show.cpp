@@ -53,7 +53,7 @@ void show_machines(const scenario::Scenario& scenario) {
 
 int show(const std::string& name, bool as_yaml) {
   const Opened opened = open_scenario(name);
-  const scenario::Scenario& scenario = opened.scenario;
+  const scenario::Scenario& scenario = opened.spec.scenario;
   if (as_yaml) {
     print_out(opened.text);
     return kExitOk;

@@ -297,8 +297,7 @@ int verify(const VerifyArguments& arguments) {
   std::vector<RunSpec> specs;
   for (const std::string& name : names) {
     RunSpec& spec = specs.emplace_back();
-    spec.scenario = open_scenario(name).scenario;
-    set_knobs("verify " + name, arguments.knobs, spec.scenario);
+    spec.scenario = open_scenario(name, "verify " + name, arguments.knobs).spec.scenario;
     spec.inputs = read_inputs("verify " + name, arguments.inputs, spec.scenario);
   }
   Verifier verifier(arguments.json);

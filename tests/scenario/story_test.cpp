@@ -5,6 +5,7 @@
 #include <catch_amalgamated.hpp>
 
 #include "sim/scenario/gallery.h"
+#include "sim/scenario/open.h"
 #include "sim/scenario/outcome.h"
 
 namespace story_test {
@@ -153,6 +154,22 @@ result: {value: total, fails_if: total < 10, say: "Counter: ${total}, not 10"})"
   RunSpec cut = spec_of(checked);
   cut.max_steps = 2;
   CHECK(outcome(cut).words == "Stopped before its end");
+}
+
+TEST_CASE("opening gives what was asked for, or says which part is wrong") {
+  const std::string text = kCounter + "policy: pct";
+  const auto own =
+      open(Request{.name = "a.yaml", .text = text, .knobs = {"GOROUTINES=3"}, .seed = 5});
+  REQUIRE(own.ok());
+  CHECK(own.value().policy == engine::Policy::kPct);
+  CHECK(own.value().seed == 5);
+  CHECK(knob_text(own.value().scenario.knobs[0].value) == "3");
+  const auto refusal = [](const Request& request) { return open(request).error(); };
+  CHECK(refusal({"mutex"}).message ==
+        "there is no scenario \"mutex\" (did you mean \"go/mutex\"?)");
+  CHECK(refusal({"a.yaml", ""}).part == Refusal::Part::kText);
+  CHECK(refusal({.name = "go/mutex", .knobs = {"LOCKED=7"}}).part == Refusal::Part::kKnob);
+  CHECK(refusal({.name = "go/mutex", .inputs = {{1, {}, "dance"}}}).part == Refusal::Part::kInput);
 }
 
 TEST_CASE("the identity covers what runs and nothing else") {

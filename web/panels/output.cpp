@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/scenario/outcome.h"
 #include "web/panels/panels.h"
 
 namespace web::panels {
@@ -40,10 +41,14 @@ std::vector<Piece> pieces_of(const Session& session, size_t& cut) {
 
 void draw_verdict(const Session& session) {
   if (!session.at_end() || session.verdict().reason.empty()) return;
-  ui::tell("verdict", session.verdict().reason);
+  std::string words = session.verdict().reason;
+  if (session.verdict().kind == sim::scenario::VerdictKind::kInvariantFailed) {
+    words = ui::tr(outcome_of(session.scenario(), session.timeline().run(), ui::language()).words);
+  }
+  ui::tell("verdict", words);
   if (!ui::visible()) return;
   ImGui::Dummy({0, 2});
-  ui::paragraph(session.verdict().reason, ui::kPlain, colors.failed);
+  ui::paragraph(words, ui::kPlain, colors.failed);
 }
 
 }  // namespace

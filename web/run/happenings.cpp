@@ -43,13 +43,13 @@ Worth worth_of(EventKind kind) {
     case EventKind::kPacketArrive:
     case EventKind::kPacketDrop:
       return kNews;
+    case EventKind::kPacketSend:
     case EventKind::kRead:
     case EventKind::kWrite:
     case EventKind::kPark:
     case EventKind::kSleep:
       return kDeed;
     case EventKind::kDispatch:
-    case EventKind::kTimerFired:
     case EventKind::kTaskEnd:
       return kRoutine;
     default:
@@ -133,12 +133,16 @@ std::string happening_text(const Session& session) {
   if (!printed.empty()) return ui::tr("Printed: " + printed);
   if (session.has_cluster()) return cluster_text(session.cluster());
   engine::Event best{};
+  uint64_t number = 0;
   const bool has_failed = session.has_just([&](const auto& placed) {
-    if (worth_of(placed.event.kind) >= worth_of(best.kind)) best = placed.event;
+    if (worth_of(placed.event.kind) < worth_of(best.kind)) return false;
+    best = placed.event;
+    number = placed.number;
     return worth_of(best.kind) == kFailure;
   });
   if (!has_failed && worth_of(best.kind) == kNothing) return {};
-  return ui::tr_report(engine::event_text(best, session.names()));
+  const auto values = session.world().trace().values().of(number);
+  return ui::tr_report(engine::event_text(best, session.names(), values));
 }
 
 std::function<bool(const Session&)> next_happening(const Session& session) {

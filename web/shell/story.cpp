@@ -279,8 +279,10 @@ void Story::draw(App& app, const ui::Rect& room) {
   const ImVec2 corner = room.Min + sizes.margin;
   const float foot = sizes.is_stacked ? button.Min.y - story_view::kDotsHeight : button.Max.y;
 
-  const std::string was = is_low ? "" : was_line(telling_, sizes);
-  float above = height_of(was, sizes.was, sizes) + height_of(telling_.text, sizes.text, sizes);
+  float above = height_of(telling_.text, sizes.text, sizes);
+  const bool has_was = !is_low || 2 * above <= sizes.button.y;
+  const std::string was = has_was ? was_line(telling_, sizes) : "";
+  above += height_of(was, sizes.was, sizes);
   story_view::Labels labels = telling_.answers;
   for (size_t i = 1; i < telling_.actions.size(); ++i) labels.push_back(telling_.actions[i].label);
   story_view::Choices choices;

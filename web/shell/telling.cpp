@@ -146,7 +146,8 @@ void tell_step(const App& app, const Guesses& guesses, Telling& out) {
   } else {
     out.was = changes_text(session);
     if (out.was.empty() && place.position == 0) out.was = said(session.scenario().promise);
-    if (out.was.empty()) out.was = happening_text(session);
+    if (out.was.empty() && !out.is_past) out.was = happening_text(session);
+    if (out.was.empty()) out.was = said(session.scenario().story[place.story_step].mark);
     tell_guess(reached, guesses, out);
   }
   out.question = said(place.ask);

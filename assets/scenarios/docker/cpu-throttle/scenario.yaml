@@ -5,7 +5,7 @@ about: >-
   it should fit, but the quota counts in periods of 100 ms, and each request has to wait for the next
   one. Weights do it differently: they only decide who waits while there is competition. Set CPUS to
   0.4, and look at the median.
-promise: {en: "See a mostly idle container get throttled.", zh: "看大多空闲的容器如何被限流。"}
+promise: {en: "Can a limit hurt a container that stays below it?", zh: "用量低于上限，还会被限流吗？"}
 stage: containers
 level: medium
 rank: 230

@@ -3,7 +3,7 @@ title: Two locks in opposite order
 about: >-
   One goroutine locks alice then bob, the other bob then alice. Each holds what the other needs. Go's
   runtime notices that nobody can ever run again and says so.
-promise: {en: "Watch two goroutines lock each other out for ever.", zh: "看两个协程永远互相等待。"}
+promise: {en: "Two transfers, two locks each. Who gives way?", zh: "两笔转账，各要两把锁。谁会让步？"}
 stage: circle
 level: easy
 rank: 30

@@ -3,7 +3,7 @@ title: Many readers or one writer
 about: >-
   Readers share the lock. A writer waits for those who read, and makes those who come later wait: so
   it has its turn. With RECURSIVE=true a reader locks again while the writer waits; why is that a deadlock?
-promise: {en: "See why a reader waits while others read.", zh: "别人在读，这个读者为什么要等？"}
+promise: {en: "Readers share a lock, until a writer knocks.", zh: "读者共享一把锁，直到写者到来。"}
 stage: lock
 level: medium
 rank: 100

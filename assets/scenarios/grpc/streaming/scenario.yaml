@@ -4,7 +4,7 @@ about: >-
   A server streams two hundred messages of a kilobyte; its client takes ten, rests for 50 ms, takes
   ten more. Nobody loses anything and nobody's memory fills up: HTTP/2's flow control holds the
   sender back. Then the client sends a stream, and both converse.
-promise: {en: "Watch a slow reader hold a fast sender back.", zh: "看慢的读者如何拖住快的发送者。"}
+promise: {en: "A fast sender meets a slow reader. What gives?", zh: "快的发送者遇到慢的读者，会怎样？"}
 stage: messages
 level: medium
 rank: 180

@@ -3,7 +3,7 @@ title: CrashLoopBackOff
 about: >-
   A container exits two seconds after each start. The kubelet starts it again, but waits longer each
   time: 10 s, 20 s, 40 s and so on, up to five minutes. Then somebody repairs the Deployment.
-promise: {en: "Watch the pauses between crashes double.", zh: "看每次退出后的等待如何翻倍。"}
+promise: {en: "A pod keeps crashing. How patient is its node?", zh: "Pod 不断退出。节点会等多久？"}
 stage: cluster
 level: easy
 rank: 250
