@@ -70,7 +70,7 @@ TEST_CASE("words that do not follow are found in the past, and listed") {
   Headless page("s=go/context&stage=calls");
   find(page, "user has left");
   CHECK_THAT(page.words("stage.title"), ContainsSubstring("request 2"));
-  find(page, "context request ends timeout");
+  find(page, "\"context request\" timeout");
   CHECK(page.app().session().now().ns == 120 * engine::kMillisecond.ns);
   page.app().desk.show("events");
   page.settle();

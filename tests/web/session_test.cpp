@@ -83,7 +83,7 @@ TEST_CASE("a lookout sees events, printed lines and objects of a cluster") {
   CHECK(first_stop(*session, "timer 1s") == "timer fires at 1s");
   CHECK(first_stop(*session, "no such thing").empty());
   const auto printing = open("s=go/mutex");
-  CHECK(first_stop(*printing, "counter: 10") == "go-mutex prints Counter: 10");
+  CHECK(first_stop(*printing, "prints counter: 10") == "go-mutex prints Counter: 10");
   const auto cluster = open("s=k8s/crash-loop");
   CHECK(first_stop(*cluster, "\"node node-\" created") == "Node node-1 is created");
 }

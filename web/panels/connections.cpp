@@ -15,7 +15,7 @@ namespace {
 constexpr ui::Column kColumns[] = {{"Connection", 0, 1.55F}, {"State", 0, 1.0F}, {"Window", 52, 0},
                                    {"In flight", 54, 0},     {"RTT", 52, 0},     {"Resent", 46, 0}};
 constexpr float kRow = 24.0F;
-constexpr float kPacketRow = 21.0F;
+constexpr float kPacketRow = 24.0F;
 constexpr float kSideBySide = 640.0F;
 constexpr size_t kFlowsMax = 100;
 constexpr size_t kMirrored = 40;
@@ -117,7 +117,7 @@ void name_cell(App& app, ui::Table& table, size_t place, const std::string& name
   if (is_clicked) app.later([place](App& a) { a.select({.flow = place}); });
 }
 
-void flow_table(App& app, const std::vector<size_t>& shown) {
+void flow_table(App& app, const std::vector<size_t>& shown, size_t listed) {
   const Session& session = app.session();
   const sim::net::NetView& view = session.network();
   const auto& flows = session.conversations().flows();
@@ -128,7 +128,7 @@ void flow_table(App& app, const std::vector<size_t>& shown) {
     const Flow& flow = flows[place];
     const Figures figures = figures_of(view, flow, is_replaced(flows, place, session.position()));
     table.row("connection." + std::to_string(place),
-              place == app.selection.flow ? ui::Emphasis::kLook : ui::Emphasis::kNone, kRow);
+              place == listed ? ui::Emphasis::kLook : ui::Emphasis::kNone, kRow);
     name_cell(app, table, place,
               place_name(view, flow.client) + kArrow + place_name(view, flow.server), figures);
     table.text_cell(figures.state, figures.is_open ? colors.running : colors.faint);
@@ -210,10 +210,10 @@ void draw_packet_row(App& app, const Flow& flow, const FlowPacket& packet, ImVec
   } else {
     draw_packet(look, {at.x + 33, middle}, 10, flies ? 1 : 0.75F);
   }
-  const float line = ui::text_size("x", {ui::Face::kBody, 12.5F}).y;
+  const float line = ui::text_size("x", {ui::Face::kBody, 15}).y;
   const std::string words = tr_parts(cargo_of(flow, packet, entry).words);
   ui::draw_text({at.x + 44, std::floor(middle - line * 0.5F)},
-                flies ? words + " \xE2\x80\xA6" : words, {ui::Face::kBody, 12.5F},
+                flies ? words + " \xE2\x80\xA6" : words, {ui::Face::kBody, 15},
                 dropped ? colors.failed
                 : flies ? colors.text
                         : colors.muted,
@@ -328,10 +328,10 @@ void web::panels::connections(App& app) {
     const float wanted = header + static_cast<float>(shown.size()) * row + 6;
     const float most = std::max(ImGui::GetContentRegionAvail().y * 0.36F, header + 2 * row);
     ImGui::BeginChild("connections.list", {0, std::min(wanted, most)});
-    flow_table(app, shown);
+    flow_table(app, shown, flow);
     ImGui::EndChild();
   } else {
-    flow_table(app, shown);
+    flow_table(app, shown, flow);
   }
   chosen_flow(app, flows[flow], false);
 }

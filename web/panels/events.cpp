@@ -132,10 +132,10 @@ void draw_row(App& app, const engine::EventLine& line, ImVec2 at, float width, b
                   current ? colors.accent : ui::faded(colors.muted, pale));
   }
   canvas().AddCircleFilled({at.x + 56, middle}, 3.2F, ui::faded(dot_color(line.kind), pale));
-  const float height = ui::text_size("x", {ui::Face::kBody, 13}).y;
+  const float height = ui::text_size("x", {ui::Face::kBody, 15}).y;
   ui::draw_text(
       {at.x + 68, std::floor(middle - height * 0.5F)}, ui::tr_report(line.text),
-      {ui::Face::kBody, 13},
+      {ui::Face::kBody, 15},
       ui::faded(engine::begins_step(line.kind) ? colors.text : colors.muted, future ? 0.6F : 1.0F),
       width - 74);
   if (row.is_hovered) {

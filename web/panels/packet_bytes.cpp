@@ -13,7 +13,7 @@ namespace {
 
 constexpr float kLine = 16.0F;
 constexpr float kMonoSize = 14.0F;
-constexpr size_t kHexRowsMax = 3;
+constexpr size_t kHexRowsMax = 6;
 constexpr size_t kMirroredMax = 80;
 
 /// A range of the packet's bytes with its meaning. An empty range: a detail of the one before.
@@ -99,14 +99,18 @@ struct Columns {
 Columns columns_for(float width) {
   Columns columns;
   const float letter = ui::text_size("0", {ui::Face::kMono, kMonoSize}).x;
-  columns.bytes_in_row = width > 460 ? 8 : 4;
+  columns.bytes_in_row = width > 370 ? 8 : 4;
   columns.hex = letter * 4 + 12;
   columns.words = columns.hex + letter * (static_cast<float>(columns.bytes_in_row) * 3 - 1) + 16;
   columns.words_width = std::max(width - columns.words, 60.0F);
   return columns;
 }
 
-void draw_row(const Row& row, const std::string& wire, const Columns& columns, bool shaded) {
+void draw_row(const Row& row, const std::string& wire, Columns columns, bool shaded) {
+  if (row.begin == row.end) {
+    columns.words_width += columns.words - columns.hex;
+    columns.words = columns.hex;
+  }
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const size_t length = row.end - row.begin;
   const size_t rows_needed = (length + columns.bytes_in_row - 1) / columns.bytes_in_row;

@@ -21,6 +21,7 @@ std::string tr_parts(std::string_view list) {
 std::string rough_time(engine::Duration length) {
   int64_t unit = 1;
   while (length.ns / unit >= 1000 && unit < engine::kMillisecond.ns) unit *= 10;
+  while (length.ns / unit >= 10'000 && unit < engine::kSecond.ns) unit *= 10;
   return clock_text({(length.ns + unit / 2) / unit * unit});
 }
 

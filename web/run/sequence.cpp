@@ -177,7 +177,7 @@ void Sequence::take_end(const CapturedPacket& entry, const Conversations& talks,
     const bool was_held = lane->held.size() % 2 == 1;
     if (was_held != (lane->held_to > whole)) lane->held.push_back(now_.point);
     if (is_early) continue;
-    if (lane->answered.step == UINT64_MAX) lane->answered = now_.point;
+    if (part.kind != Part::kControl) lane->pieces.push_back(now_.point);
     const Exchange& exchange = flow.decoding.exchanges[part.exchange];
     const bool is_reset = exchange.reset_by == Side::kServer && exchange.reset_end == part.end;
     if (is_reset || (exchange.response_end > 0 && exchange.response_end <= whole)) {

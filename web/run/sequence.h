@@ -49,7 +49,7 @@ class Sequence {
     size_t place = 0;   // of its first packet
     uint32_t slot = 0;  // the first that was free
     Point begun;
-    Point answered;  // the first of the response was handed over
+    std::vector<Point> pieces;  // where some of the response was handed over
     Point ended;
     bool failed = false;
     /// From and until when, in turns, bytes of it had arrived and lay behind a missing packet.

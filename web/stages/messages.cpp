@@ -244,6 +244,7 @@ class Messages final : public Stage {
     };
     tell(lost_, " lost");
     tell(repeated_, " sent again");
+    if (scene.session.capture().full()) aside += "later packets are not kept · ";
     if (hidden_ > 0) aside += grouped(hidden_) + " machines not shown · ";
     aside += sent == 0 ? "time goes down · each packet will be a line" : "time goes down";
     scene.headline(tr_parts(sent == 0 ? counted(scene.session.network().machines.size(), "machine")

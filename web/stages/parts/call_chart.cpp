@@ -93,9 +93,9 @@ class Chart {
     plot_.Min.y += small_.size + 8;
     const auto count = static_cast<float>(rows_.size());
     height_ = ImClamp(ImFloor(plot_.GetHeight() / std::max(count, 3.0F)),
-                      is_narrow_ ? 70.0F : 46.0F, 120 * zoom_);
+                      is_narrow_ ? 70.0F : 46.0F, 160 * zoom_);
     plot_.Max.y = std::max(plot_.Max.y, plot_.Min.y + count * height_);
-    bar_ = ImFloor(ImClamp(height_ * (is_narrow_ ? 0.28F : 0.42F), 21.0F, 40 * zoom_));
+    bar_ = ImFloor(ImClamp(height_ * (is_narrow_ ? 0.28F : 0.42F), 21.0F, 46 * zoom_));
     measure();
   }
 
@@ -256,6 +256,30 @@ class Chart {
     }
   }
 
+  /// What goes on after its end. Returns the words for it.
+  [[nodiscard]] std::string draw_in_vain(const Call& call, const ui::Rect& box, float limit) const {
+    const std::string length = kDot + rough_time(call.in_vain(position_, now_));
+    const auto& all = scene_.session.calls().calls();
+    const auto holds_it_up = [&](const Row& row) {
+      const Call& below = *row.calls.back();
+      return below.parent != Call::kNone && &all[below.parent] == &call &&
+             below.in_vain(position_, now_).ns > 0;
+    };
+    if (call.is_context) {
+      const bool waits = std::ranges::any_of(rows_, holds_it_up);
+      std::string words = call.callee + (waits ? " still waits" : " does not listen") + length;
+      draw_bar(box, waits ? colors.muted : colors.sleeping, tr_parts(words), limit);
+      return words;
+    }
+    // The moment that it takes until the end is known there is not worth words.
+    const bool is_brief = box.GetWidth() < 12 * zoom_;
+    std::string words = "works on in vain" + length;
+    const float room = std::max(box.GetWidth(), limit - box.Max.x);
+    draw_bar(box, colors.sleeping, tr_parts(room > 130 * zoom_ ? words : "in vain"),
+             is_brief ? 0 : limit);
+    return words;
+  }
+
   /// `limit`: where the next one of its row begins.
   void draw_call(const Call& call, float top, float limit) const {
     const bool is_over = call.ended.by(position_);
@@ -265,7 +289,8 @@ class Chart {
                         : call.is_context ? "in force"
                                           : "waits for its answer";
     if (call.attempt > 1) words += " · try " + grouped(call.attempt);
-    if (is_over && !call.reason.empty()) words += kDot + call.reason;
+    const bool says_more = !call.reason.empty() && !call.reason.starts_with("context ");
+    if (is_over && says_more) words += kDot + call.reason;
     const engine::Duration in_vain = call.in_vain(position_, now_);
     const bool is_given_up = call.given_up.by(position_);
     draw_bar(box, call_color(call, position_), tr_parts(words),
@@ -280,12 +305,7 @@ class Chart {
     if (in_vain.ns > 0) {
       const ui::Rect rest(box.Max.x + 1, top, std::max(x(call.ended.at + in_vain), box.Max.x + 4),
                           box.Max.y);
-      const std::string vain =
-          (call.is_context ? call.callee + " does not listen · " : "works on in vain · ") +
-          rough_time(in_vain);
-      // The moment that it takes until the end is known there is not worth words.
-      draw_bar(rest, colors.sleeping, tr_parts(vain), rest.GetWidth() > 12 * zoom_ ? limit : 0);
-      words += kDot + vain;
+      words += kDot + draw_in_vain(call, rest, limit);
       box.Max.x = rest.Max.x;
     }
     const Session& session = scene_.session;

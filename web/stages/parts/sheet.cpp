@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "web/looks/packet_look.h"
+
 namespace web::stages {
 namespace sheet {
 namespace {
@@ -10,7 +12,7 @@ constexpr float kHeads = 38;
 constexpr float kClock = 58;
 constexpr float kColumnLeast = 76;
 constexpr float kWordsLeast = 125;
-constexpr float kWordsMost = 250;
+constexpr float kWordsMost = 290;
 constexpr double kAbove = 16;  // the first thing
 constexpr double kLead = 12;   // of the present before the last thing
 constexpr double kBelow = 12;  // the present
@@ -99,7 +101,13 @@ std::optional<ui::Rect> Sheet::write(ImVec2 at, float way, const std::string& wo
                                      float room) {
   const float half = letters.size / 2;
   if (at.y - half < body.Min.y || at.y + half > body.Max.y) return {};
-  const float width = std::min(ui::text_size(words, letters).x, room);
+  const ui::Letters written_in(letters, color);
+  std::string fitting = words;
+  while (ui::text_size(fitting).x > room && fitting.find(kDot) != std::string::npos) {
+    fitting.resize(fitting.rfind(kDot));
+  }
+  fitting = ui::fitted_middle(fitting, room);
+  const float width = ui::text_size(fitting).x;
   const ImVec2 corner = ImFloor(ImVec2(at.x + (way - 1) * width / 2, at.y - half));
   const ui::Rect box(corner - ImVec2(3, 0), corner + ImVec2(width + 3, letters.size));
   for (const ui::Rect& other : written_) {
@@ -107,7 +115,7 @@ std::optional<ui::Rect> Sheet::write(ImVec2 at, float way, const std::string& wo
   }
   written_.push_back(box);
   canvas().AddRectFilled(box.Min, box.Max, ui::faded(colors.panel, 0.88F), 4);
-  ui::draw_text(corner, words, letters, color, room + 1);
+  ui::draw_text(corner, fitting, letters, color);
   return box;
 }
 
@@ -116,7 +124,7 @@ std::optional<ui::Rect> Sheet::write(const Column& beside, float at_y, float way
   constexpr float kApart = 12;
   const bool is_outer = &beside == (way < 0 ? &columns.front() : &columns.back());
   const float to_edge = way < 0 ? beside.x - field.Min.x : field.Max.x - beside.x;
-  float room = is_outer ? to_edge : std::min(std::max(gap, sheet::kWordsMost), to_edge);
+  float room = is_outer ? to_edge : std::min(std::max(gap, sheet::kWordsLeast), to_edge);
   if (is_outer && room < sheet::kWordsLeast) {
     way = -way;
     room = std::max(gap, std::min(sheet::kWordsMost, field.GetWidth() - to_edge));

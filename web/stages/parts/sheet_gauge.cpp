@@ -84,21 +84,25 @@ bool is_held(const Sequence::Lane& lane, uint64_t position) {
          1;
 }
 
-/// Thin while it waits for its answer, wide while that arrives.
+/// Thin while it waits for its answer, green where some of that arrives, orange while it is held
+/// up.
 void draw_lane(const Sheet& sheet, const Sequence::Lane& lane, float width) {
   const Scene& scene = sheet.scene;
   const float x = sheet.gauge.Min.x + 4 + (static_cast<float>(lane.slot) + 0.5F) * width;
   const float half = std::max(width * 0.36F, 0.75F);
   const auto bar = [&](Sequence::Point from, Sequence::Point to, float reach, ImU32 color) {
     if (from.step > sheet.position) return;
-    canvas().AddRectFilled({x - reach, sheet.y(from) - 3}, {x + reach, sheet.y(to)}, color, 2);
+    canvas().AddRectFilled({x - reach, sheet.y(from) - 6}, {x + reach, sheet.y(to)}, color, 2);
   };
   const bool is_over = lane.ended.step <= sheet.position;
-  bar(lane.begun, lane.ended, std::min(half, 1.0F), ui::faded(colors.ready, 0.7F));
-  bar(lane.answered, lane.ended, half, colors.good);
+  bar(lane.begun, lane.ended, std::min(half / 2, 1.0F), ui::faded(colors.ready, 0.5F));
   for (size_t i = 0; i < lane.held.size(); i += 2) {
     bar(lane.held[i], i + 1 < lane.held.size() ? lane.held[i + 1] : lane.ended, half,
         colors.waiting);
+  }
+  auto piece = std::ranges::lower_bound(lane.pieces, sheet.top, {}, &Sequence::Point::depth);
+  for (; piece != lane.pieces.end() && sheet.y(piece->depth) < sheet.body.Max.y; ++piece) {
+    bar(*piece, *piece, half, colors.good);
   }
   if (lane.failed) bar(lane.ended, lane.ended, half, colors.failed);
 
