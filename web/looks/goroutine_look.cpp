@@ -86,11 +86,12 @@ std::string filled_in(std::string_view english, std::initializer_list<std::strin
 
 std::string goroutine_name(const Session& session, uint32_t task) {
   std::string name = session.names().task(task);
-  std::string owner = session.names().owner_of_task(task);
+  const std::string owner = session.names().owner_of_task(task);
   const Lane* const lane = session.history().lane_of(task);
-  if (name != "main" || owner.empty() || lane == nullptr) return name;
+  if (owner.empty() || lane == nullptr) return name;
+  if (name == "main") name = owner;
   const engine::ProcessView* const process = with_id(session.view().processes, lane->process);
-  return process != nullptr && session.has_network() ? owner + "@" + process->host : owner;
+  return process != nullptr && session.has_network() ? name + "@" + process->host : name;
 }
 
 const engine::GoroutineView* living_goroutine(const Session& session, uint32_t task) {
@@ -113,7 +114,8 @@ std::string goroutine_words(const Session& session, uint32_t task) {
   const ui::Look look = goroutine_look(session, task);
   if (look == ui::Look::kFailed) return ui::tr("has ended the program");
   if (look == ui::Look::kReady) return ui::tr("ready to run");
-  if (look == ui::Look::kSleeping && goroutine->wakes_at_ns >= 0) {
+  if (look == ui::Look::kSleeping && goroutine->wakes_at_ns >= 0 &&
+      goroutine->wakes_at_ns < engine::kEndOfTime.ns / 2) {
     return filled_in("sleeps until {0}", {clock_text({goroutine->wakes_at_ns})});
   }
   const engine::WorldView& view = session.living_view();

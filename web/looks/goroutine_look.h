@@ -18,7 +18,8 @@ namespace web {
 /// and values are never translated, and a language may put them in another order.
 std::string filled_in(std::string_view english, std::initializer_list<std::string_view> fillings);
 
-/// Where there are several processes, each main goroutine goes by the name of its own.
+/// Where there are several processes, each main goroutine goes by the name of its own; where
+/// there are several machines, each name says which: `kubelet@node-1`.
 std::string goroutine_name(const Session& session, uint32_t task);
 /// Null once it has ended. What a failure has ended stays as it was.
 const engine::GoroutineView* living_goroutine(const Session& session, uint32_t task);

@@ -16,6 +16,9 @@ namespace {
 constexpr size_t kSeatsMax = 100;
 constexpr size_t kNamedMax = 7;      // with more, things go by their numbers
 constexpr size_t kNumberedMax = 16;  // with more, they are dots
+constexpr float kPictureLeast = 210;
+constexpr float kOneLine = 30;
+constexpr float kTwoLines = 38;
 constexpr float kTurn = 2 * IM_PI;
 constexpr float kTable = 0.72F;  // of the ring of seats
 constexpr float kLocks = 0.54F;
@@ -92,10 +95,11 @@ class Circle final : public ProgramStage {
     ui::Rect list = board.room;
     const bool is_stacked = board.room.GetWidth() < 700;
     if (is_stacked) {
-      const float words = 40 * static_cast<float>(std::clamp<size_t>(seats_.size(), 3, kNamedMax));
-      list.Min.y = picture.Max.y = picture.Min.y + std::max(picture.GetHeight() - words,
-                                                            std::min(picture.GetHeight(), 250.0F));
-      list.Max.y = board.room.Max.y = list.Min.y + words;
+      // The picture comes first: the words are left out where both do not fit.
+      const float words =
+          kTwoLines * static_cast<float>(std::clamp<size_t>(seats_.size(), 3, kNamedMax));
+      if (picture.GetHeight() - words >= kPictureLeast) picture.Max.y -= words;
+      list.Min.y = picture.Max.y;
     } else {
       picture.Max.x = picture.GetCenter().x;
       list.Min.x = picture.Max.x + 20 * u;
@@ -107,6 +111,7 @@ class Circle final : public ProgramStage {
     for (size_t i = 0; i < angles_.size(); ++i) draw_lock(board, i);
     for (const uint32_t task : seats_) draw_arrow(board, task);
     for (const uint32_t task : seats_) draw_seat(board, task);
+    if (list.GetHeight() < kTwoLines) return;
     if (board.session.position() > 0) return draw_list(board, list);
     const Sign signs[] = {
         {"a lock", colors.done, false, "lies on the table while it is free"},
@@ -204,7 +209,7 @@ class Circle final : public ProgramStage {
     const float u = board.unit;
     const bool has_two_lines = room.GetWidth() < 520 * u;
     const auto most = static_cast<size_t>(
-        std::max(2.0F, (room.GetHeight() + 1) / ((has_two_lines ? 40.0F : 30.0F) * u)));
+        std::max(2.0F, (room.GetHeight() + 1) / ((has_two_lines ? kTwoLines : kOneLine) * u)));
     const size_t shown = seats_.size() <= most ? seats_.size() : most - 1;
     const auto lines = static_cast<float>(std::clamp<size_t>(seats_.size(), 1, most));
     const float height = std::min(52 * u, room.GetHeight() / lines);

@@ -17,8 +17,8 @@ namespace {
 using sim::node::ModelView;
 
 constexpr size_t kCoresMax = 8;
-constexpr float kHeightLeast = 190;
-constexpr float kHeightMost = 420;
+constexpr float kHeightLeast = 192;
+constexpr float kHeightMost = 480;
 constexpr float kGap = 8;
 
 struct Pile {
@@ -73,8 +73,12 @@ struct Half {
         {"done", "{0} done", 0, model.ended, colors.done},
     };
     const ui::Rect yard(room.Min.x, cores.Max.y + kGap, room.Max.x, room.Max.y - 46 * u);
-    for (size_t i = 0; i < std::size(piles); ++i)
-      draw_pile(piles[i], part(yard, i, std::size(piles)));
+    const float height = std::floor(yard.GetHeight() / static_cast<float>(std::size(piles)));
+    ui::Rect row(yard.Min, {yard.Max.x, yard.Min.y + height - 3});
+    for (const Pile& pile : piles) {
+      draw_pile(pile, row);
+      row.TranslateY(height);
+    }
     draw_costs({yard.GetBL(), room.Max});
   }
 
@@ -97,33 +101,34 @@ struct Half {
     board.tell(id + "core." + std::to_string(index), (is_idle ? name : both) + ": " + work);
   }
 
-  void draw_pile(const Pile& pile, const ui::Rect& box) const {
+  void draw_pile(const Pile& pile, ui::Rect box) const {
     constexpr float kPitchLeast = 7;
     constexpr float kPitchMost = 18;
     const uint32_t count = pile.with_thread + pile.without;
     const std::string words = filled_in(pile.words, {grouped(count)});
     board.tell(id + pile.id,
                filled_in("{0}; {1} of them keep a thread", {words, grouped(pile.with_thread)}));
+    const float label = 6.2F * board.plain.size;
+    Board::write({box.Min.x, box.GetCenter().y}, words, board.plain,
+                 count > 0 ? colors.text : colors.muted, label);
+    box.Min.x += label;
     if (has_begun) {
-      canvas().AddRectFilled(box.Min, box.Max, ui::faded(colors.done, 0.1F), kGap);
+      canvas().AddRectFilled(box.Min, box.Max, ui::faded(colors.done, 0.1F), 4);
     } else {
-      ui::draw_dashed(box, colors.pressed, kGap, 1.5F);
+      ui::draw_dashed(box, colors.pressed, 4, 1.5F);
     }
-    ui::draw_centered({box.GetCenter().x, box.Min.y + 13 * board.unit}, words, board.little,
-                      count > 0 ? colors.text : colors.muted, box.GetWidth() + kGap);
-    const ImVec2 size =
-        ImMax(box.GetSize() - ImVec2(8, 30 * board.unit), ImVec2(kPitchMost, kPitchMost));
+    const ImVec2 size = ImMax(box.GetSize() - ImVec2(6, 2), ImVec2(kPitchLeast, kPitchLeast));
     float pitch = kPitchMost;
     const auto fit = [&](float length) { return static_cast<uint32_t>(length / pitch); };
     while (pitch > kPitchLeast && fit(size.x) * fit(size.y) < tasks) --pitch;
-    const uint32_t columns = fit(size.x);
-    const uint32_t each = (tasks - 1) / (columns * fit(size.y)) + 1;
-    const ImVec2 first(box.GetCenter().x - pitch * static_cast<float>(columns - 1) / 2,
-                       box.Max.y - 4 - pitch / 2);
+    const uint32_t rows = fit(size.y);
+    const uint32_t each = (tasks - 1) / (rows * fit(size.x)) + 1;
+    const ImVec2 first(box.Min.x + 3 + pitch / 2,
+                       box.GetCenter().y - pitch * static_cast<float>(rows - 1) / 2);
     for (uint32_t i = 0; i * each < count; ++i) {
-      const uint32_t row = i / columns;
+      const uint32_t column = i / rows;
       const ImVec2 at =
-          first + ImVec2(static_cast<float>(i % columns), -static_cast<float>(row)) * pitch;
+          first + ImVec2(static_cast<float>(column), static_cast<float>(i % rows)) * pitch;
       draw_task(around(at, {pitch - 1, pitch - 1}), pile.color, i * each < pile.with_thread);
     }
   }
@@ -140,7 +145,7 @@ struct Half {
          model.is_done ? "threads at most" : "threads now"},
         {grouped(static_cast<uint64_t>(bytes) >> 10) + " KiB",
          model.is_done ? "stacks at most" : "stacks now"},
-        {in_milliseconds(model.lost), "lost to scheduling"},
+        {in_milliseconds(model.lost), "overhead"},
     };
     for (size_t i = 0; i < std::size(costs); ++i) {
       const ui::Rect box = part(room, i, std::size(costs));
@@ -172,8 +177,8 @@ class Cores final : public ProgramStage {
   void paint(Board& board) override {
     const float u = board.unit;
     const float key = 22 * u;
-    const bool is_stacked = board.room.GetWidth() < 700;
-    const float gap = is_stacked ? kGap : 36 * u;
+    const bool is_stacked = board.is_narrow;
+    const float gap = is_stacked ? kGap : board.room.GetWidth() * 0.03F;
     ImVec2 size = board.room.GetSize() - ImVec2(0, key);
     (is_stacked ? size.y : size.x) = ((is_stacked ? size.y : size.x) - gap) / 2;
     size.y = ImClamp(size.y, kHeightLeast, kHeightMost * u);

@@ -16,8 +16,8 @@ constexpr size_t kDeedsOfStepMax = 12;
 constexpr float kRowLeast = 21;
 constexpr float kStepLeast = 20;
 constexpr float kStepMost = 260;
-constexpr float kBarHeight = 26;
-constexpr float kGap = 5;
+constexpr float kBarHeight = 36;
+constexpr float kGap = 3;
 
 /// Where steps and deeds are in one frame.
 class Picture {
@@ -31,7 +31,8 @@ class Picture {
         chips_(recent.deeds.size()) {
     place_steps();
     choose_rows();
-    bar_ = std::min(kBarHeight * board.unit, rows_.height - 2);
+    bar_ = std::min(kBarHeight * board.unit,
+                    std::max(rows_.height * 0.7F, std::min(rows_.height - 2, 25.0F)));
   }
 
   void draw() const {
@@ -64,6 +65,8 @@ class Picture {
       const size_t end = step->first_deed + step->deeds;
       float x = edges_.back() - kGap * u;
       for (size_t i = end; i-- > end - std::min(step->deeds, kDeedsOfStepMax);) {
+        // Where there are channels, counting is a side issue: the shelf has it.
+        if (recent_.deeds[i].kind == Deed::Kind::kCounts && !board_.view.chans.empty()) continue;
         const float width = board_.chip_width(deed_label(board_.session, recent_.deeds[i]));
         chips_[i] = {x - width / 2, width};
         x -= width + kGap * u;
@@ -124,6 +127,19 @@ class Picture {
     }
   }
 
+  /// Words above a state, where the lanes are far enough apart.
+  void label_span(const Span& span, const ui::Rect& box) const {
+    constexpr const char* kVerbs[] = {"runs", "ready", "waits", "sleeps"};
+    if (!is_roomy() || span.look > ui::Look::kSleeping) return;
+    const std::string words =
+        span.object != 0 ? filled_in("waits for {0}", {board_.session.names().object(span.object)})
+                         : ui::tr(kVerbs[static_cast<size_t>(span.look)]);
+    if (ui::text_size(words, board_.little).x + 44 * board_.unit > box.GetWidth()) return;
+    ui::draw_text(ImFloor(box.Min + ImVec2(6, -board_.little.size - 2)), words, board_.little,
+                  ui::look_color(span.look));
+  }
+  [[nodiscard]] bool is_roomy() const { return rows_.height > bar_ + 2 * board_.little.size + 4; }
+
   void draw_span(const Span& span, uint64_t to, uint32_t task) const {
     const bool runs = span.look == ui::Look::kRunning;
     const float half =
@@ -132,7 +148,8 @@ class Picture {
                        x(to) - 1, rows_.y(task) + half);
     if (box.GetWidth() <= 0) return;
     canvas().AddRectFilled(box.Min, box.Max,
-                           ui::faded(ui::look_color(span.look), runs ? 0.85F : 0.6F), 5);
+                           ui::faded(ui::look_color(span.look), runs ? 0.7F : 0.6F), 7);
+    label_span(span, box);
     if (!runs) return;
     const std::string words =
         filled_in("{0} runs in step {1}", {goroutine_name(board_.session, task), grouped(to)});
@@ -173,7 +190,8 @@ class Picture {
   /// Where its value came from; its own place, if that is not in the picture.
   [[nodiscard]] ImVec2 source(size_t i) const {
     const Deed& deed = recent_.deeds[i];
-    if (deed.put != kNoDeed && is_shown(deed.put)) return place(deed.put);
+    // Tokens in a buffer are all alike: it tells nothing which one was taken.
+    if (deed.put != kNoDeed && deed.value != "{}" && is_shown(deed.put)) return place(deed.put);
     if (!has(rows_.tasks, deed.giver)) return place(i);
     return {chips_[i].x - chips_[i].width / 3, rows_.y(deed.giver)};
   }
@@ -185,7 +203,7 @@ class Picture {
     if (!is_shown(i) || source(i).y == place(i).y) return;
     const Deed& deed = recent_.deeds[i];
     const ImVec2 from = source(i);
-    const ImVec2 tip = place(i) + ImVec2(0, from.y < place(i).y ? -bar_ : bar_) / 2;
+    const ImVec2 tip = place(i) + ImVec2(0, from.y < place(i).y ? -bar_ : bar_) * 0.41F;
     const bool is_old = deed.put != kNoDeed && deed.step != board_.session.position();
     const ImU32 ink = ui::faded(color(deed), is_old ? 0.4F : 1.0F);
     canvas().AddLine(from, tip, ink, 1.8F * board_.unit);
@@ -197,9 +215,8 @@ class Picture {
     if (!is_shown(i)) return;
     const Deed& deed = recent_.deeds[i];
     const float flown = deed.step == board_.session.position() ? board_.arrival : 1;
-    const ui::Rect box = around(ImLerp(source(i), place(i), flown), {chips_[i].width, bar_});
-    const ImVec2 rim(1.5F, 0);
-    canvas().AddRectFilled(box.Min - rim, box.Max + rim, colors.panel, 7 * board_.unit);
+    const ui::Rect box =
+        around(ImLerp(source(i), place(i), flown), {chips_[i].width, bar_ * 0.82F});
     board_.chip(box, deed_label(board_.session, deed), color(deed),
                 deed.passes_value() && deed.kind != Deed::Kind::kPuts);
     board_.touch_deed(i, deed, box);

@@ -16,6 +16,7 @@ constexpr size_t kLookBack = 4000;
 constexpr float kGap = 12;
 constexpr float kTitle = 36;
 constexpr float kTokenLeast = 28;
+constexpr float kWordsLeast = 70;
 constexpr float kTokenMost = 46;
 
 struct Guest {
@@ -29,7 +30,7 @@ class Lock final : public ProgramStage {
   void read(const Session& session) override {
     sharing_.catch_up(session.world().trace());
     deeds_ = recent_steps(session.world().trace(), session.events()).deeds;
-    const uint64_t last = deeds_.empty() ? 0 : deeds_.back().step;
+    const uint64_t last = session.position();
     std::erase_if(deeds_, [last](const Deed& deed) { return deed.step != last; });
     choose_lock(session);
     sort_guests(session);
@@ -78,7 +79,7 @@ class Lock final : public ProgramStage {
 
   void paint(Board& board) override {
     const float gap = kGap * board.unit;
-    const bool is_folded = board.room.GetWidth() < 560;
+    const bool is_folded = board.is_narrow;
     board.room.Max.y = std::max(board.room.Max.y, board.room.Min.y + (is_folded ? 340.0F : 200.0F));
     ui::Rect all = board.room;
     all.Max.y -= 38 * board.unit;
@@ -136,7 +137,15 @@ class Lock final : public ProgramStage {
       ui::draw_centered(shelf.GetCenter(), words, board.large, colors.text, shelf.GetWidth() - 8);
       board.touch_object(variable_->id, words, shelf, "locks");
     }
-    draw_guests(board, floor, inside_);
+    const auto left =
+        std::ranges::find_if(deeds_, [&](const Deed& deed) { return deed.object == lock_->id; });
+    if (is_held || left == deeds_.end()) return draw_guests(board, floor, inside_);
+    const std::string words = filled_in("{0} left", {goroutine_name(board.session, left->task)});
+    const ui::Rect trace(box.Min + ImVec2(8, kTitle) * u,
+                         box.GetTR() + ImVec2(-8, kTitle + kTokenMost - 5) * u);
+    ui::draw_dashed(trace, colors.accent, 7, 1.5F);
+    ui::draw_centered(trace.GetCenter(), words, board.plain, colors.muted, trace.GetWidth());
+    board.tell("left", words);
   }
 
   static std::string names(const Board& board, std::span<const Guest> guests) {
@@ -200,11 +209,12 @@ class Lock final : public ProgramStage {
         at, goroutine_name(board.session, guest.task), {ui::Face::kStrong, board.plain.size},
         guest.is_inside ? colors.panel : board.name_color(guest.task), box.Max.x - at.x);
     at = has_two_lines ? at + ImVec2(0, 16 * u) : ImVec2(end + 10 * u, at.y);
+    if (box.Max.x - at.x < kWordsLeast * u) return;
     Board::write(at, words, board.little, guest.is_inside ? colors.panel : colors.muted,
                  box.Max.x - at.x - 4);
   }
 
-  /// What was done in the last step that did anything, as far as it fits.
+  /// What was done in this step, as far as it fits.
   void draw_deeds(const Board& board, const ui::Rect& room) const {
     const float gap = 6 * board.unit;
     ImVec2 at(room.Min.x, room.GetCenter().y);

@@ -16,6 +16,7 @@ using Kind = Deed::Kind;
 constexpr float kBand = 30;
 constexpr float kHead = 56;  // the band of values, and a line of words under it
 constexpr float kRowLeast = 27;
+constexpr float kWideEnough = 680;  // for whole words
 constexpr float kPadlock = 18;
 constexpr size_t kLookBack = 400;
 constexpr size_t kMarksMax = 40;
@@ -31,8 +32,10 @@ class Picture {
         rows_(board, {board.room.Min + ImVec2(0, kHead * board.unit), board.room.Max},
               kRowLeast * board.unit) {
     if (newest != kNoDeed) place_accesses();
+    // Those that only stand by leave room to those that take part.
+    rows_.most = std::clamp(rows_.tasks.size() + 1, rows_.most * 2 / 3, rows_.most);
     rows_.fill_up(board);
-    height_ = std::min(32 * board.unit, rows_.height - 5);
+    height_ = std::min(32 * board.unit, rows_.height - 3);
   }
 
   void draw(std::span<const size_t> losses) const {
@@ -53,7 +56,7 @@ class Picture {
   };
 
   [[nodiscard]] std::string label(const Access& access) const {
-    if (!board_.is_narrow) return deed_label(board_.session, access);
+    if (board_.room.GetWidth() > kWideEnough) return deed_label(board_.session, access);
     return filled_in(access.kind == Kind::kReads ? "R {0}" : "W {0}", {access.value});
   }
 
@@ -216,10 +219,8 @@ class Picture {
         });
     const bool is_gone = access.sets_value() && is_lost(each.index);
     const ImU32 color = is_twin || is_gone ? colors.waiting : deed_color(access);
-    board_.chip(own, label(access), access.overwritten != kNoDeed ? colors.failed : color);
-    if (is_gone)
-      canvas().AddLine(own.GetBL() + ImVec2(4, -4), own.GetTR() - ImVec2(4, -4), colors.failed,
-                       1.2F);
+    const bool overwrites = access.overwritten != kNoDeed;
+    board_.chip(own, label(access), overwrites ? colors.failed : color, overwrites);
     if (access.step != board_.session.position() || board_.arrival >= 1) return;
     const float way = access.sets_value() ? board_.arrival : 1 - board_.arrival;
     const ImVec2 at = ImLerp(own.GetCenter(), band(each.x, each.x).GetCenter(), way);
@@ -237,8 +238,8 @@ class Picture {
         "{0} of {1} updates lost", {grouped(newest.writes - newest.kept), grouped(newest.writes)});
     board_.tell("lost", count);
     const ui::Rect rest = band(now_ + 12, board_.room.Max.x);
-    Board::write({rest.Min.x, rest.GetCenter().y}, count, board_.strong, colors.failed,
-                 rest.GetWidth());
+    Board::write({rest.Min.x, rest.GetCenter().y}, count, {ui::Face::kStrong, board_.plain.size},
+                 colors.failed, rest.GetWidth());
 
     const Access& loss = past_[*last];
     const Access& victim = past_[loss.overwritten];

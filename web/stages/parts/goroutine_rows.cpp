@@ -10,14 +10,14 @@ Rows::Rows(const Board& board, const ui::Rect& whole, float least_height)
   constexpr size_t kFewest = 2;
   const float names = board.session.has_network() ? 190.0F : 118.0F;
   tracks.Min.x +=
-      std::min(names * board.unit, room.GetWidth() * (board.session.has_network() ? 0.36F : 0.23F));
+      std::min(names * board.unit, room.GetWidth() * (board.session.has_network() ? 0.42F : 0.23F));
   tracks.Max.x -= board.is_narrow ? 24 : std::min(250 * board.unit, room.GetWidth() * 0.26F);
   const float free = std::max(0.0F, room.GetHeight() - board.little.size);
   most = std::max(kFewest, static_cast<size_t>(free / least_height));
 }
 
 void Rows::fill_up(const Board& board) {
-  constexpr float kHighest = 66;
+  constexpr float kHighest = 104;
   for (const engine::GoroutineView& goroutine : board.view.goroutines) {
     add_once(tasks, goroutine.id, most);
     if (has(tasks, goroutine.id)) continue;

@@ -8,6 +8,9 @@
 namespace web::stages::program {
 namespace {
 
+/// Below this width, signs stand for words.
+constexpr float kNarrow = 500;
+
 float unit_of(const ui::Rect& room) {
   constexpr ImVec2 kUsual(1200, 340);
   constexpr float kMost = 1.5F;
@@ -35,7 +38,7 @@ std::string last_printed(const Session& session) {
 Board::Board(const Scene& scene)
     : Scene(scene),
       view(session.living_view()),
-      is_narrow(room.GetWidth() < ui::kPhone),
+      is_narrow(room.GetWidth() < kNarrow),
       unit(unit_of(room)),
       large(grown(kHeadline, unit)),
       strong(grown(kName, unit)),
