@@ -1,6 +1,6 @@
 // web/panels/events.cpp: what happened, one line an event, the newest at the bottom.
 //
-// The events of the present step are marked, those after it (known from an earlier visit) pale. A
+// The events of the present step are marked, and the list ends with them. A
 // click goes to the event's step. Hovering shows what caused it. Only rows in sight are put into
 // words. While words are typed, the steps that say them take the place of the events.
 
@@ -16,7 +16,7 @@ namespace web::panels::events_panel {
 namespace {
 
 constexpr float kRow = 25.0F;
-/// Rows around the present that can be scrolled to; beyond, seek first.
+/// Rows before the present that can be scrolled to; beyond, seek first.
 constexpr uint64_t kRowsMax = 20'000;
 constexpr uint64_t kMirrored = 40;
 
@@ -114,9 +114,7 @@ void search_row(App& app, std::string& words) {
 
 void draw_row(App& app, const engine::EventLine& line, ImVec2 at, float width, bool first_of_step) {
   const uint64_t now = app.session().position();
-  const bool future = line.step > now;
   const bool current = line.step == now;
-  const float pale = future ? 0.5F : 1.0F;
   ImGui::PushID(static_cast<int>(line.number));
   ImGui::SetCursorScreenPos(at);
   if (current)
@@ -128,16 +126,13 @@ void draw_row(App& app, const engine::EventLine& line, ImVec2 at, float width, b
     const std::string step = grouped(line.step);
     const ImVec2 size = ui::text_size(step, {ui::Face::kMono, 11.5F});
     ui::draw_text({at.x + 42 - size.x, std::floor(middle - size.y * 0.5F)}, step,
-                  {ui::Face::kMono, 11.5F},
-                  current ? colors.accent : ui::faded(colors.muted, pale));
+                  {ui::Face::kMono, 11.5F}, current ? colors.accent : colors.muted);
   }
-  canvas().AddCircleFilled({at.x + 56, middle}, 3.2F, ui::faded(dot_color(line.kind), pale));
+  canvas().AddCircleFilled({at.x + 56, middle}, 3.2F, dot_color(line.kind));
   const float height = ui::text_size("x", {ui::Face::kBody, 15}).y;
-  ui::draw_text(
-      {at.x + 68, std::floor(middle - height * 0.5F)}, ui::tr_report(line.text),
-      {ui::Face::kBody, 15},
-      ui::faded(engine::begins_step(line.kind) ? colors.text : colors.muted, future ? 0.6F : 1.0F),
-      width - 74);
+  ui::draw_text({at.x + 68, std::floor(middle - height * 0.5F)}, ui::tr_report(line.text),
+                {ui::Face::kBody, 15}, engine::begins_step(line.kind) ? colors.text : colors.muted,
+                width - 74);
   if (row.is_hovered) {
     std::string hint = line.text + "\nStep " + grouped(line.step) + " at " + clock_text(line.at);
     if (line.cause != 0) {
@@ -154,18 +149,17 @@ void draw_row(App& app, const engine::EventLine& line, ImVec2 at, float width, b
   ImGui::PopID();
 }
 
-void draw_rows(App& app, uint64_t known, uint64_t present) {
+void draw_rows(App& app, uint64_t present) {
   const Session& session = app.session();
-  const uint64_t first = present > kRowsMax / 2 ? present - kRowsMax / 2 : 0;
-  const uint64_t last = std::min(known, first + kRowsMax);
+  const uint64_t first = present > kRowsMax ? present - kRowsMax : 0;
   const ImVec2 top = ImGui::GetCursorScreenPos();
   const float width = ImGui::GetContentRegionAvail().x;
   const float height = ImGui::GetWindowHeight();
   const float scroll = ImGui::GetScrollY();
   const auto row_from = static_cast<uint64_t>(std::max(0.0F, scroll / kRow - 1));
   const auto rows = static_cast<uint64_t>(height / kRow) + 3;
-  const uint64_t from = std::min(first + row_from, last);
-  const uint64_t to = std::min(from + rows, last);
+  const uint64_t from = std::min(first + row_from, present);
+  const uint64_t to = std::min(from + rows, present);
   uint64_t step_before = UINT64_MAX;
   for (const engine::EventLine& line : engine::events_between(
            session.world().trace(), from, to, static_cast<size_t>(to - from), session.names())) {
@@ -173,7 +167,7 @@ void draw_rows(App& app, uint64_t known, uint64_t present) {
     draw_row(app, line, {top.x, y}, width, line.step != step_before);
     step_before = line.step;
   }
-  ImGui::SetCursorScreenPos({top.x, top.y + static_cast<float>(last - first) * kRow});
+  ImGui::SetCursorScreenPos({top.x, top.y + static_cast<float>(present - first) * kRow});
   ImGui::Dummy({1, 4});
 
   // After a move the present step's last event is brought to the lower part of the panel.
@@ -192,7 +186,6 @@ void draw_rows(App& app, uint64_t known, uint64_t present) {
 
 void web::panels::events(App& app) {
   using namespace events_panel;
-  const uint64_t known = app.session().history().events();
   const uint64_t present = app.session().events();
   static Searching searching;
   search_row(app, searching.words);
@@ -205,6 +198,6 @@ void web::panels::events(App& app) {
   }
   if (!ui::visible()) return;
   ImGui::BeginChild("events.rows");
-  draw_rows(app, known, present);
+  draw_rows(app, present);
   ImGui::EndChild();
 }
