@@ -14,7 +14,8 @@ using Catch::Matchers::ContainsSubstring;
 
 std::unique_ptr<Session> played(const std::string& words, uint64_t steps = UINT64_MAX) {
   std::string problem;
-  auto session = Session::open(read_link(words, problem).value(), problem);
+  auto session = Session::open(read_link(words, problem).value_or(Link()), problem);
+  REQUIRE(problem.empty());
   REQUIRE(session != nullptr);
   session->seek(steps);
   return session;

@@ -15,7 +15,8 @@ constexpr uint16_t kDnsPort = 53;
 
 Cargo of_datagram(const Flow& flow, std::string_view payload) {
   const auto decoded = sim::net::dns::decode(flow.server.port == kDnsPort ? payload : "");
-  if (!decoded || decoded.message->questions.empty()) return {Cargo::kHead, preview(payload)};
+  if (!decoded.message || decoded.message->questions.empty())
+    return {Cargo::kHead, preview(payload)};
   const std::string& name = decoded.message->questions.front().name;
   if (!decoded.message->qr) return {Cargo::kHead, "DNS: who is " + name};
   return {Cargo::kHead,
