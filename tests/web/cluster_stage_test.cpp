@@ -5,7 +5,6 @@
 
 #include "tests/web/headless.h"
 #include "web/run/causes.h"
-#include "web/run/words.h"
 #include "web/stages/parts/cluster_layout.h"
 
 namespace web::cluster_stage_test {
@@ -38,6 +37,17 @@ std::string causes_text(const Session& session, const std::string& key) {
   return out;
 }
 
+/// Against what orrery/http-load has printed.
+void check_tally(const Session& session, const std::string& service, size_t requests) {
+  std::string output;
+  session.world().output().for_each_until(
+      session.position(), [&](const auto&, std::string_view words) { output += words; });
+  const auto tally = session.chronicle().traffic().tally(service, session.position());
+  CHECK(tally.failed > 0);
+  CHECK_THAT(output, ContainsSubstring(" requests " + std::to_string(tally.failed) + " failed"));
+  CHECK(tally.answered + tally.failed == requests + 1);  // with the one that found the Service up
+}
+
 TEST_CASE("Requests are counted as their client counts them, also after a fork") {
   const std::string service = "/registry/services/default/web";
   const auto session =
@@ -48,15 +58,15 @@ TEST_CASE("Requests are counted as their client counts them, also after a fork")
   // While a request is on its way.
   session->seek(before.requests()[before.failures().back()].end_step - 1);
   CHECK(before.tally(service, session->position()).failed == before.failures().size() - 1);
-  session->intervene("partition node-1 node-2");
+  session->intervene("run cp kubectl delete pods -l app=web");
   go_to(*session, 100);
-  std::string output;
-  session->world().output().for_each_until(
-      session->position(), [&](const auto&, std::string_view words) { output += words; });
-  const auto tally = session->chronicle().traffic().tally(service, session->position());
-  CHECK_THAT(output,
-             ContainsSubstring("of 800 requests " + std::to_string(tally.failed) + " failed"));
-  CHECK(tally.answered + tally.failed == 801);  // with the one that found the Service up
+  check_tally(*session, service, 800);
+
+  const auto shop = open_run("v=1&s=edge/offline");
+  go_to(*shop, 30);
+  shop->intervene("partition shop-1 shop-2");  // connections end without a packet
+  go_to(*shop, 260);
+  check_tally(*shop, "/registry/services/default/till", 480);
 }
 
 TEST_CASE("Causes reach the cut, the crash and the command") {
@@ -131,6 +141,27 @@ TEST_CASE("Pods without a node move no card, and the filter that said no is name
   CHECK_THAT(page.words("stage.remark.small"), ContainsSubstring("NodeAffinity says no"));
 }
 
+TEST_CASE("A pod's menu shows its logs and deletes it") {
+  Headless page("v=1&s=k8s/list-pods");
+  go_to(page, 25);
+  page.press("stage.pod.default.list-pods", ImGuiMouseButton_Right);
+  page.press("menu.logs");
+  CHECK_THAT(page.words("console."), ContainsSubstring("Name: list-pods"));
+  page.click("stage.pod.default.list-pods.menu");
+  page.press("menu.delete");
+  go_to(page, 28);
+  CHECK(page.find("stage.pod.default.list-pods") == nullptr);
+}
+
+TEST_CASE("Among many nodes, one that fails gets a card") {
+  Headless page("v=1&s=k8s/scale&k.NODES=50&k.PODS=60");
+  go_to(page, 15);
+  CHECK(page.find("stage.node.node-37") == nullptr);
+  page.app().player.intervene("pause node-37");
+  page.settle();
+  CHECK_THAT(page.words("stage.node.node-37"), ContainsSubstring("is: paused"));
+}
+
 TEST_CASE("Each story's subject is on its stage") {
   struct Moment {
     const char* link;
@@ -139,11 +170,10 @@ TEST_CASE("Each story's subject is on its stage") {
   };
   const Moment moment = GENERATE(values<Moment>({
       {"k8s/high-availability", 45, "gone, still holds it"},
-      {"k8s/autoscale", 75, "aims at 50 %"},
+      {"k8s/autoscale", 75, "target 50 %"},
       {"k8s/drain-with-pdb", 50, "2 must stay, 0 may go now"},
       {"k8s/crash-loop", 60, "From one restart to the next"},
       {"k8s/list-pods", 25, "Service kubernetes\nanswered: 1,"},
-      {"k8s/scale&k.NODES=50&k.PODS=60", 15, "60 wanted · 60 available"},
       {"edge/offline", 130, "runs on, but is believed not ready"},
       {"docker/oom-kill", 15, "OOM kill, exit code 137\nrestarts: 4"},
       {"docker/cpu-throttle", 60, "limit 20 %\ntimes throttled"},

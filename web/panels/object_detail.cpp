@@ -146,7 +146,7 @@ void web::panels::object_detail(App& app) {
   const Reading& reading = read(app);
   const ObjectName name = object_name(app.session(), reading.key);
   const ui::Region region("object", "Selected object");
-  app.later_if(ui::button("object.back", {.label = "Back to the list", .height = 24}),
+  app.later_if(ui::button("object.back", {.label = "Back to the list", .height = 22}),
                [](App& a) { a.select({}); });
   if (ui::visible()) ImGui::SameLine(0, 10);
   ui::title("object.name", name.name.empty() ? reading.key : name.text(), 16);

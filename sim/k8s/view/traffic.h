@@ -6,7 +6,8 @@
 // Failures count from a Service's first answer on: until then clients wait for it to come up.
 // Entries carry their steps, so any earlier position can be shown. Lifetime: host memory.
 // Not modelled: datagrams; node ports; streams of HTTP/2, whose connection counts as one request;
-// what pods of kube-system ask. Bounded: beyond kRequestsMax nothing is added.
+// what pods of kube-system ask; requests that fail before they connect, as for want of an answer
+// from DNS. Bounded: beyond kRequestsMax nothing is added.
 
 #pragma once
 

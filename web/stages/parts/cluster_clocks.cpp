@@ -142,9 +142,9 @@ void draw_autoscaler(Picture& picture, const ui::Rect& area) {
   if (last == nullptr)
     last = session.chronicle().last(Topic::kScale, notes.front().name, session.position());
   notes = notes.last(std::min(notes.size(), kNotesShown));
-  const std::string usage = last->usage < 0 ? "The autoscaler has no measurement"
-                                            : fmt::format("The autoscaler sees {} %, aims at {} %",
-                                                          last->usage, last->target);
+  const std::string usage =
+      last->usage < 0 ? "Autoscaler: no measurement"
+                      : fmt::format("Autoscaler: {} %, target {} %", last->usage, last->target);
   const std::string pods = fmt::format("Pods that it wants: {}", last->value);
   canvas().AddRectFilled(area.Min, area.Max, colors.ground, kGap);
   picture.touch("autoscaler", last->name, usage + "\n" + pods, area);

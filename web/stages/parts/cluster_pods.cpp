@@ -12,6 +12,7 @@ namespace {
 
 /// The sides from which on a pod has one, two and three lines of words.
 constexpr float kLinesFrom[] = {30, 44, 62};
+constexpr float kPodLarge = 74;
 constexpr float kPodMost = 108;
 
 std::string pod_id(const PodView& pod) {
@@ -114,6 +115,10 @@ void draw_pod(Picture& picture, const PodView& pod, const ui::Rect& box, bool is
 ui::Rect draw_seats(Picture& picture, const Seats& seats, ui::Rect area, size_t count) {
   const float most = kPodMost * picture.scale * picture.scale;
   Grid grid = squares(count, area.GetSize(), most);
+  // In one row while they stay large, so that no wire crosses a pod.
+  const float in_row = ImFloor(area.GetWidth() / static_cast<float>(count) * 0.88F);
+  if (in_row >= kPodLarge * picture.scale)
+    grid = squares(count, area.GetSize(), std::min(most, in_row));
   // Among small ones, the one that is selected or fails stays large.
   const Seats::Seat* large = nullptr;
   for (const Seats::Seat& seat : seats.all()) {
