@@ -195,7 +195,12 @@ void draw_all(Picture& picture) {
   const std::optional<Cards> cards = cards_for(machines.size(), area.GetSize(), scale);
   if (cards && !is_wide) {
     const float beyond = cards->at(area.Min, machines.size() - 1).Max.y - area.Max.y;
-    side.TranslateY(is_upright ? beyond : std::max(beyond, 0.0F));
+    if (beyond > 2 * kGap && !curves) {  // what waits must not be out of sight
+      side.TranslateY(area.Min.y - side.Min.y);
+      area.TranslateY(side.GetHeight() + kGap);
+    } else {
+      side.TranslateY(is_upright ? beyond : std::max(beyond, 0.0F));
+    }
     if (curves && is_upright) curves->TranslateY(beyond);
   }
   if (has_server_aside) {

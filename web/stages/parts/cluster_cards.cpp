@@ -201,9 +201,13 @@ void draw_card(Picture& picture, const Machine& machine, const ui::Rect& box, bo
   }
   const bool has_seats = !competes(picture.facts, machine);
   draw_name(picture, machine, words.Min, words.Max.x, has_seats);
-  const bool has_lease = draw_states(picture, machine, words.Min, words.Max.x);
   Said remark = remark_on(picture, machine);
   if (!remark.words.empty()) picture.scene.tell("remark." + machine.name, remark.words);
+  // Where there is no room for both, that all is well goes without saying.
+  const bool yields = !remark.words.empty() && below.GetHeight() < line - 3 &&
+                      machine.health == Health::kWell && belief_of(machine).color == colors.running;
+  if (yields) below = {words.Min + ImVec2(0, line), {words.Max.x, words.Min.y + height + 3}};
+  const bool has_lease = yields || draw_states(picture, machine, words.Min, words.Max.x);
   if (!has_lease && machine.health != Health::kWell && machine.node != nullptr &&
       machine.node->is_ready) {
     remark = {lease_words(picture.scene.session, machine), colors.text};

@@ -32,7 +32,12 @@ void draw_lease(Picture& picture, const view::Election& election,
   if (leads) canvas().AddRectFilled(box.Min, box.Max, color, 8);
   if (!leads && runner.is_alive) canvas().AddRect(box.Min, box.Max, color, 8, 2.0F);
   if (!runner.is_alive) ui::draw_dashed(box, color, 8, 2);
+  picture.touch("lease." + election.name + "." + runner.machine, election.key,
+                election.name + "\n" + words, box);
   const ImU32 ink = leads ? colors.panel : colors.text;
+  if (box.GetHeight() < 2 * kAside.size - 1) {
+    return ui::draw_centered(box.GetCenter(), ui::tr(words), ui::kPlain, ink, box.GetWidth());
+  }
   const bool has_bar = box.GetHeight() > 54;
   const float line = (has_bar ? 19.0F : 14.0F) * picture.scale;
   const ImVec2 at(box.Min.x + (has_bar ? 10.0F : 6.0F),
@@ -48,8 +53,6 @@ void draw_lease(Picture& picture, const view::Election& election,
     canvas().AddRectFilled(bar, bar + ImVec2(width * share_of(runner.left.ns, runner.length.ns), 5),
                            leads ? ink : color, 3);
   }
-  picture.touch("lease." + election.name + "." + runner.machine, election.key,
-                election.name + "\n" + words, box);
 }
 
 /// One value of the notes about `name` as stairs up to `now`, with a dashed line at `goal`.

@@ -38,6 +38,10 @@ void draw_lines(std::vector<std::string> lines, const ui::Rect& box, ImU32 color
   const float room = side - 6;
   if (lines.empty()) return;
   if (ui::text_size(lines[0], style).x > room - 6) style.size = small;
+  if (lines.size() == 1) {  // of so few letters the first say most
+    const ui::Letters letters(style, color);
+    lines[0] = ui::fitted(lines[0], room);
+  }
   float y = box.GetCenter().y - (style.size + small * static_cast<float>(lines.size() - 1)) / 2;
   for (const std::string& line : lines) {
     ui::draw_centered({box.GetCenter().x, y + style.size / 2}, line, style, color, room);
