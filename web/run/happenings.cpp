@@ -77,9 +77,9 @@ std::string cluster_text(const sim::k8s::view::ClusterView& cluster) {
   for (const auto& [name, node] : cluster.nodes()) ready += node.is_ready ? 1 : 0;
   const size_t unready =
       cluster.pods().size() - cluster.count(PodLook::kReady) - cluster.count(PodLook::kDone);
-  const std::string nodes = "The API server takes " + grouped(ready) + " of " +
-                            grouped(cluster.nodes().size()) + " nodes for ready, and ";
-  return ui::tr(nodes + (unready == 0 ? "all pods." : "all pods but " + grouped(unready) + "."));
+  return ui::tr("The API server counts " + grouped(ready) + " of " +
+                grouped(cluster.nodes().size()) +
+                " nodes as ready. Pods not ready: " + grouped(unready));
 }
 
 }  // namespace

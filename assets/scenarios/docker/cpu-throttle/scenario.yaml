@@ -78,7 +78,7 @@ story:
     look: host
     mark: {en: "weights", zh: "权重"}
     say:
-      en: "Two containers without limits want the whole core. Their weights, ${BIG_SHARES} and 512, divide it: big gets ${big} %, small the rest."
+      en: "Two containers without limits want the whole core. Their weights, from ${BIG_SHARES} and 512 shares, divide it: big gets ${big} %, small the rest."
       zh: "两个没有上限的容器都想占满核。权重 ${BIG_SHARES} 和 512 决定分配：big 得到 ${big} %，其余归 small。"
     ask: {en: "What does small get when big is gone?", zh: "big 走后 small 能得到多少？"}
     answers:

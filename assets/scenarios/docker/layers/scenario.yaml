@@ -74,12 +74,9 @@ story:
     say:
       en: "${shared} layers were there already. Both images stand on them, and the disk holds them once: ${disk} in all."
       zh: "有 ${shared} 层已经存在。两个镜像都建立在它们之上，磁盘只存一份：总共 ${disk}。"
-  - when: 'prints "os-release in a:"'
-    mark: {en: "a writes", zh: "a 写入"}
-    say:
-      en: "Containers a and b run the same image. In a, one of its files has just been changed, and another deleted."
-      zh: "容器 a 和 b 运行同一个镜像。a 刚刚修改了镜像里的一个文件，又删除了一个。"
-    ask: {en: "Will b see that?", zh: "b 会看到这些吗？"}
+    ask:
+      en: "If a container changes and deletes files, does another see it?"
+      zh: "一个容器修改并删除文件，另一个会看到吗？"
     answers:
       - {en: "yes", zh: "会"}
       - {en: "only the deletion", zh: "只看到删除"}
@@ -88,8 +85,8 @@ story:
     name: compared
     mark: {en: "b is untouched", zh: "b 没有变"}
     say:
-      en: "For b nothing has changed. Layers are read-only: a got a copy of the file in a layer of its own, and a note there that hides the deleted one."
-      zh: "对 b 来说什么都没变。层是只读的：a 在自己的层里得到文件的副本，以及一条遮住已删文件的记录。"
+      en: "a has changed one file and deleted another; b, of the same image, sees neither. Layers are read-only: a got a copy in its own layer, and a note that hides the other."
+      zh: "a 改了一个文件，删了另一个；同一镜像的 b 都看不到。层是只读的：a 在自己的层里得到文件的副本，以及一条遮住已删文件的记录。"
   - when: end
     if: verdict == 'ok'
     mark: {en: "removed", zh: "已删除"}

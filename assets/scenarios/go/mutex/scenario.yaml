@@ -66,8 +66,8 @@ story:
   - when: update of counter is lost
     mark: {en: "update lost", zh: "更新丢失"}
     say:
-      en: "${other} and ${who} both read ${counter - 1}, and both wrote ${counter}. Two additions count as one: an update is lost."
-      zh: "${other} 和 ${who} 都读到 ${counter - 1}，又都写入 ${counter}。两次加法只算了一次：一次更新丢失了。"
+      en: "${other} and ${who} both read ${counter - 1}, and both wrote ${counter}. The late write wipes out all that was added in between: that is how an update is lost."
+      zh: "${other} 和 ${who} 都读到 ${counter - 1}，又都写入 ${counter}。后写的覆盖了其间加上的一切：更新就是这样丢失的。"
   - when: end
     mark: {en: "the total", zh: "总数"}
     say:

@@ -82,8 +82,8 @@ story:
     if: late > 0
     mark: {en: "deadlines pass", zh: "期限已过"}
     say:
-      en: "Orders run out of time. When a deadline passes, every call below it is cancelled too, so that nobody works for a customer who has left."
-      zh: "有的订单超时了。期限一过，它下面的每个调用也被取消，不再为已离开的顾客工作。"
+      en: "Orders run out of time. When a deadline passes, every call below it is cancelled too; only what the database has begun is done in vain."
+      zh: "有的订单超时了。期限一过，它下面的每个调用也被取消；只有数据库已开始的工作白做了。"
   - when: 'prints "were answered in time"'
     name: over
     mark: {en: "the count", zh: "结果"}
