@@ -34,6 +34,9 @@ TEST_CASE("the story comes back to a guess, and its button takes the lock away")
   page.press("story.answer.1");
   go_until(page, "Try 100 schedules");
   CHECK_THAT(page.words("story.solution"), ContainsSubstring("rightly"));
+  page.press("story.next");
+  CHECK(page.app().experiments.sweep.rows().at(0).outcomes.size() == 100);
+  CHECK(page.find("story.next")->label == "Begin again");
   page.press("story.2");
   CHECK_THAT(page.words("story.text"), ContainsSubstring("an update is lost"));
   CHECK(page.find("story.3") == nullptr);

@@ -27,13 +27,27 @@ void Sweep::include(const Session& session) {
   if (std::any_of(rows_.begin(), rows_.end(), [&](const Row& row) { return row.is_of(spec); }))
     return;
   run_.reset();
-  if (rows_.size() == kRowsMax) rows_.pop_back();
+  if (rows_.size() >= kRowsMax) rows_.pop_back();
   rows_.insert(rows_.begin(), {spec.scenario.knobs, spec.policy});
   if (rows_.size() > 1) return;
   spec_.scenario = spec.scenario;
   spec_.max_steps = spec.max_steps;
   seeds_ = session.has_cluster() ? 10 : session.has_network() ? 20 : 100;
   add_neighbours(session.has_network());
+}
+
+void Sweep::include(const Session& session, const sim::scenario::Experiment& experiment) {
+  include(session);
+  sim::scenario::RunSpec spec = session.spec();
+  spec.policy = experiment.policy.value_or(spec.policy);
+  for (const auto& [name, value] : experiment.knobs) {
+    if (set_knob(spec.scenario, name + "=" + value)) return;
+  }
+  run_.reset();
+  if (std::none_of(rows_.begin(), rows_.end(), [&](const Row& row) { return row.is_of(spec); }))
+    rows_.push_back({spec.scenario.knobs, spec.policy});
+  seeds_ = experiment.seeds;
+  for (Row& row : rows_) row.outcomes.resize(std::min(row.outcomes.size(), seeds_));
 }
 
 void Sweep::add_neighbours(bool has_network) {

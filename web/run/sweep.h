@@ -30,6 +30,8 @@ class Sweep {
   /// Makes sure of a row for the settings of that run. For another scenario it begins anew, with
   /// rows for what differs in one switch or choice. Rows of earlier runs stay.
   void include(const Session& session);
+  /// So, too, and of a row for what the experiment changes in it, over as many seeds as it says.
+  void include(const Session& session, const sim::scenario::Experiment& experiment);
   [[nodiscard]] const std::vector<Row>& rows() const { return rows_; }
   /// How many each row gets.
   [[nodiscard]] size_t seeds() const { return seeds_; }

@@ -23,7 +23,12 @@ void offer(Telling& out, std::string id, std::string_view label, Change change) 
 }
 
 void carry_out(App& app, const Experiment& experiment) {
-  const auto change = [&](Link& link) {
+  if (experiment.seeds > 0) {
+    app.experiments.sweep.include(app.session(), experiment);
+    app.experiments.sweep_is_stopped = false;
+    return app.desk.show("seeds");
+  }
+  app.rerun([&](Link& link) {
     for (const auto& knob : experiment.knobs) {
       std::erase_if(link.knobs, [&](const auto& set) { return set.first == knob.first; });
       link.knobs.push_back(knob);
@@ -31,9 +36,7 @@ void carry_out(App& app, const Experiment& experiment) {
     if (experiment.policy) link.policy = experiment.policy;
     link.seed = experiment.seed.value_or(link.seed);
     link.choices.clear();
-  };
-  app.rerun(change);
-  if (experiment.seeds > 0) app.desk.show("compare");
+  });
 }
 
 void offer_endings(const App& app, Telling& out) {
@@ -154,6 +157,7 @@ void tell_step(const App& app, const Guesses& guesses, Telling& out) {
   out.asked_at = place.position;
   for (const auto& answer : place.answers) out.answers.push_back(said(answer));
   for (const Experiment& experiment : place.experiments) {
+    if (experiment.seeds > 0 && app.desk.door == "seeds") continue;
     offer(out, "try." + std::to_string(out.actions.size()), said(experiment.say),
           [experiment](App& a) { carry_out(a, experiment); });
   }
