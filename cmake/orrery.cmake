@@ -171,8 +171,9 @@ set(ORRERY_BORROW "" CACHE PATH "A build directory to take the libraries of engi
 
 # A file joins its room by lying in the folder. ALONE: each source is compiled by itself, since
 # people edit one and run it. COLD: see ORRERY_COLD. FOLDERS belong to the same room, SOURCES are generated. PRECOMPILED:
-# headers of third parties that nearly all of its sources read. DEPS are the rooms and libraries
-# that it uses; those below them come along, and tests/style/source_test.py refuses all others.
+# headers of third parties that nearly all of its sources read, or a room with the same flags that
+# has them. DEPS are the rooms and libraries that it uses; those below them come along, and
+# tests/style/source_test.py refuses all others.
 function(orrery_room)
   cmake_parse_arguments(PARSE_ARGV 0 arg "ALONE;COLD" "" "FOLDERS;SOURCES;PRECOMPILED;DEPS")
   file(RELATIVE_PATH room "${orrery_SOURCE_DIR}" "${CMAKE_CURRENT_SOURCE_DIR}")
@@ -197,7 +198,10 @@ function(orrery_room)
     set(precompiled orrery_precompiled_cold)
   endif()
   target_link_libraries(${name} PUBLIC ${deps})
-  if(arg_PRECOMPILED)
+  if("${arg_PRECOMPILED}" MATCHES "^[a-z]")
+    orrery_targets(precompiled ${arg_PRECOMPILED})
+  endif()
+  if("${arg_PRECOMPILED}" MATCHES "^<")
     orrery_precompile(${name} ${arg_PRECOMPILED})
   else()
     target_precompile_headers(${name} REUSE_FROM ${precompiled})

@@ -102,6 +102,9 @@ if(EMSCRIPTEN AND ORRERY_PRESET STREQUAL "web" AND EXISTS "${ORRERY_DEPS}/sdl2/s
     thread/generic/SDL_syssem.c thread/generic/SDL_systhread.c thread/generic/SDL_systls.c)
   list(TRANSFORM sdl_names PREPEND "${ORRERY_DEPS}/sdl2/src/")
   third_party_library(sdl2 SOURCES ${sdl_names} INCLUDE "${ORRERY_DEPS}/sdl2/include")
+  # SDL gives the page a window, keys and a pointer, and nothing else.
+  target_compile_definitions(third_party_sdl2 PRIVATE SDL_LEAN_AND_MEAN=1 SDL_RENDER_DISABLED=1 SDL_AUDIO_DISABLED=1
+    SDL_JOYSTICK_DISABLED=1 SDL_SENSOR_DISABLED=1)
   # Most of its folders can be compiled as one source each; the others call things by one name.
   set_target_properties(third_party_sdl2 PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
   foreach(file IN LISTS sdl_names)
@@ -143,6 +146,10 @@ if(TARGET third_party::sdl2 AND EXISTS "${bundle}/imgui/imgui.h")
   if(EMSCRIPTEN)
     # WebGL has no vertex offsets: with 16 bits a panel could not have more than 65,535 vertices.
     target_compile_definitions(third_party_imgui PUBLIC IMGUI_IMPL_OPENGL_ES3 ImDrawIdx=unsigned)
+    # What no visitor sees is not downloaded. The desktop and the tests keep the assertions.
+    target_compile_definitions(third_party_imgui
+      PUBLIC IMGUI_DISABLE_DEBUG_TOOLS IMGUI_DISABLE_DEFAULT_FONT IMGUI_DISABLE_DEFAULT_SHELL_FUNCTIONS
+      PRIVATE NDEBUG)
   endif()
   third_party_library(implot
     SOURCES "${bundle}/implot/implot.cpp" "${bundle}/implot/implot_items.cpp"

@@ -1,1 +1,1 @@
-orrery_room(COLD PRECOMPILED <imgui_internal.h> DEPS web/run)
+orrery_room(COLD PRECOMPILED <fmt/format.h> <imgui_internal.h> DEPS web/run)

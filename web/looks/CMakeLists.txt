@@ -1,1 +1,1 @@
-orrery_room(COLD PRECOMPILED <imgui_internal.h> DEPS web/app)
+orrery_room(COLD PRECOMPILED web/app DEPS web/app)

@@ -161,18 +161,20 @@ void machine_buttons(App& app) {
 }  // namespace
 
 void setup(App& app) {
-  for (const Knob& knob : app.session().scenario().knobs) knob_row(app, knob);
-  policy_row(app);
-  seed_field(app, begin_row("Seed") - 34);
-  if (ui::visible()) ImGui::SameLine(0, 4);
-  app.later_if(ui::icon_button("next-seed", ui::Icon::kDice, "Try the next seed", {30, 30}),
-               [](App& a) { a.rerun([](Link& link) { ++link.seed; }); });
   bool is_first = true;
   for (const char* const id : {"seeds", "compare", "branches", "editor"}) {
     app.later_if(flowing_button(std::string("setup.") + id, named(id)->title,
                                 std::exchange(is_first, false)),
                  [id](App& a) { a.desk.show(id); });
   }
+  ImGui::Dummy({0, 2});
+  for (const Knob& knob : app.session().scenario().knobs) knob_row(app, knob);
+  policy_row(app);
+  seed_field(app, begin_row("Seed") - 34);
+  if (ui::visible())
+    ImGui::SetCursorScreenPos({ImGui::GetItemRectMax().x + 4, ImGui::GetItemRectMin().y});
+  app.later_if(ui::icon_button("next-seed", ui::Icon::kDice, "Try the next seed", {30, 30}),
+               [](App& a) { a.rerun([](Link& link) { ++link.seed; }); });
   if (app.session().has_network()) machine_buttons(app);
 }
 

@@ -66,9 +66,9 @@ std::optional<Incident> first_difference(std::span<const Incident> before,
     return Incident{UINT64_MAX, old->at, ui::tr("only before: " + ui::tr_report(old->words))};
   const std::string words = ui::tr_report(fresh->words);
   const bool is_alone = old == before.end() || fresh->at + engine::kSecond < old->at;
-  return Incident{
-      fresh->step, fresh->at,
-      ui::tr(is_alone ? "only now: " + words : words + " instead of " + ui::tr_report(old->words))};
+  return Incident{fresh->step, fresh->at,
+                  ui::tr(is_alone ? "only now: " + words
+                                  : words + ", instead of: " + ui::tr_report(old->words))};
 }
 
 std::vector<Incident> only_in(std::span<const Incident> these, std::span<const Incident> others) {

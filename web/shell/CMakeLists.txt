@@ -1,1 +1,1 @@
-orrery_room(COLD PRECOMPILED <imgui_internal.h> DEPS web/stages web/panels)
+orrery_room(COLD PRECOMPILED web/app DEPS web/stages web/panels)

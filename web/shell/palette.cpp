@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "web/app/find.h"
 #include "web/panels/panels.h"
 #include "web/shell/catalogue.h"
 #include "web/shell/commands.h"
@@ -75,6 +76,10 @@ std::vector<Entry> matching(const App& app, const std::string& words) {
     offer({"open." + each.name, "Open: " + each.title, each.name, ui::Icon::kGrid,
            [&each](App& a) { a.open_scenario(each.name); }},
           each.words);
+  }
+  if (has_run && !query.empty()) {
+    named.push_back({"find", ui::tr("Find in this run: " + words), "", ui::Icon::kSearch,
+                     [words](App& a) { find_words(a, words); }});
   }
   for (Entry& entry : about) named.push_back(std::move(entry));
   return named;

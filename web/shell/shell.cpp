@@ -163,10 +163,6 @@ void Shell::draw_parts() {
 // In the order in which keys reach them: what leads on comes first.
 void Shell::draw_run(const Frame& frame) {
   tour_.draw(app_, frame);
-  if (app_.player.motion() == Motion::kTravels) {
-    draw_journey(app_, {frame.stage.Min, frame.time.GetTR()});
-    return time_bar_.draw(app_, frame.time, {}, is_embedded_);
-  }
   if (has_room(frame.story)) {
     const auto window = part_window("##story", frame.story, {});
     const ui::Region region("story", "Story");
@@ -175,7 +171,9 @@ void Shell::draw_run(const Frame& frame) {
   time_bar_.draw(app_, frame.time, worlds_.marks(app_), is_embedded_);
   if (has_room(frame.dock)) draw_dock(app_, frame.dock);
   if (has_room(frame.door)) draw_door(app_, frame.door);
-  if (app_.desk.more_open) {
+  if (app_.player.motion() == Motion::kTravels) {
+    if (has_room(frame.stage)) draw_journey(app_, frame.stage);
+  } else if (app_.desk.more_open) {
     draw_all_panels(app_, frame.stage, [this](const panels::Panel& panel) {
       if (panel.region == panels::Region::kStory)
         return story_.draw(app_, ImGui::GetCurrentWindow()->InnerRect);

@@ -48,7 +48,7 @@ void draw_marks(const App& app, const Line& line, const std::vector<stages::Mark
   std::vector<ui::Rect> taken;
   std::vector<std::string> told;
   for (const stages::Mark& mark : marks) {
-    if (mark.step > app.session().position()) continue;
+    if (mark.step == 0 || mark.step > app.session().position()) continue;
     const float x = line.x(mark.step);
     const ImU32 color = mark.is_failure ? colors.failed : colors.muted;
     canvas().AddRectFilled({x - 1, line.y - 6}, {x + 1, line.y + 2}, color);
@@ -81,7 +81,9 @@ void draw_axis(const Line& line) {
   const auto whole = static_cast<double>(end.ns);
   const double least = whole * kBetween / static_cast<double>(line.right - line.left);
   if (least > whole / 2) return;
-  const int64_t unit = least > kHalfMinute ? 2 * kHalfMinute : 1;
+  const int64_t unit = least > kHalfMinute       ? 2 * kHalfMinute
+                       : 2 * least > kHalfMinute ? kHalfMinute
+                                                 : 1;
   const auto stride = static_cast<double>(round_step(least / static_cast<double>(unit))) *
                       static_cast<double>(unit);
   for (double ns = stride; ns < whole - least / 2; ns += stride) {

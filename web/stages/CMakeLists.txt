@@ -20,6 +20,6 @@ std::vector<Entry> all() { return {@rows@}; }
 orrery_room(COLD
   FOLDERS parts
   SOURCES "${CMAKE_CURRENT_BINARY_DIR}/table.cpp"
-  PRECOMPILED <fmt/format.h> <imgui_internal.h>
+  PRECOMPILED web/app
   DEPS web/looks
 )
