@@ -13,7 +13,7 @@ namespace {
 
 std::unique_ptr<Session> run_to_end(const std::string& words) {
   std::string problem;
-  auto session = Session::open(read_link("v=1&s=" + words, problem).value(), problem);
+  auto session = Session::open(read_link("v=1&s=" + words, problem).value_or(Link()), problem);
   REQUIRE(session != nullptr);
   session->seek(Session::kStepsMax);
   return session;

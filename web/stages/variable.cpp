@@ -116,7 +116,7 @@ class Picture {
         {"reads", colors.ready, false, "takes a copy of the shared value"},
         {"writes", colors.running, false, "puts a new value in its place"},
         {"locks", colors.accent, false, "keeps the others out meanwhile"},
-        {"writes", colors.failed, false, "over a value that it has not seen"},
+        {"writes", colors.failed, true, "over a value that it has not seen"},
     };
     rows_.draw_to_come(board_, signs);
   }
