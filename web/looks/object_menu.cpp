@@ -26,10 +26,10 @@ void add_machine_items(Menu& menu, const Session& session, const std::string& na
     return std::ranges::find(network.machines, wanted, &sim::net::MachineView::name);
   };
   const auto machine = named(name);
-  if (machine == network.machines.end()) return;
+  const auto& kubernetes = session.scenario().kubernetes;
+  if (!kubernetes || machine == network.machines.end()) return;
   // A cut between zones is mended by the names that made it.
-  const auto* const cut =
-      network.cut(*machine, *named(session.scenario().kubernetes->members.front().name));
+  const auto* const cut = network.cut(*machine, *named(kubernetes->members.front().name));
   if (cut != nullptr && cut->from != name) {
     menu.add("mend", "Mend the line to the API server", "heal " + cut->from + " " + cut->to);
   }

@@ -235,6 +235,8 @@ std::string question_about(const Session& session, const std::string& key) {
 std::vector<std::string> worth_asking(const Session& session) {
   using namespace causes_parts;
   constexpr size_t kMost = 4;
+  const auto& kubernetes = session.scenario().kubernetes;
+  if (!kubernetes) return {};
   std::vector<std::string> keys;
   const auto add = [&](bool is_worth_it, const std::string& key) {
     if (is_worth_it && keys.size() < kMost && std::ranges::count(keys, key) == 0)
@@ -245,8 +247,7 @@ std::vector<std::string> worth_asking(const Session& session) {
     add(session.chronicle().traffic().tally(service.key, session.position()).failed > 0,
         service.key);
   }
-  const Healths unwell =
-      unwell_machines(session.world(), session.scenario().kubernetes->members.front().name);
+  const Healths unwell = unwell_machines(session.world(), kubernetes->members.front().name);
   for (const auto& [name, node] : session.cluster().nodes()) {
     add(!node.key.empty() && (!node.is_ready || node.is_cordoned || unwell.contains(name)),
         node.key);

@@ -155,7 +155,8 @@ const sim::container::docker::Logbook& Session::logbook() const {
 
 void Session::keep_records() {
   Records& records = records_[timeline_->active_branch()];
-  if (has_cluster()) records.chronicle.catch_up(world(), scenario().kubernetes->members[0].name);
+  const auto& kubernetes = scenario().kubernetes;
+  if (kubernetes) records.chronicle.catch_up(world(), kubernetes->members[0].name);
   records.logbook.catch_up(world());
 }
 

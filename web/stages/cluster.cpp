@@ -83,7 +83,9 @@ void read_decisions(const Scene& scene, Facts& facts) {
 
 Facts read_facts(const Scene& scene) {
   const Session& session = scene.session;
-  const auto& members = session.scenario().kubernetes->members;
+  const auto& kubernetes = session.scenario().kubernetes;
+  if (!kubernetes) return {};
+  const auto& members = kubernetes->members;
   const auto& nodes = session.cluster().nodes();
   const view::Healths unwell = view::unwell_machines(session.world(), members.front().name);
   Facts facts;
