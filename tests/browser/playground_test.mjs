@@ -313,8 +313,8 @@ panelTest('a window that gets smaller than its panels need does no harm', 's=go/
 
 panelTest('a cluster shows its nodes and pods, and why they are as they are', 's=k8s/self-healing', {scale: 1}, async p => {
   for (const region of ['cluster', 'objects', 'scheduling', 'why']) assert.equal(await p.node(region).count(), 1, `region ${region}`);
-  assert.match(await p.text('cluster.nodes'), /node-1: Ready/);
-  const pod = await p.page.evaluate(() => [...document.querySelectorAll('#mirror [data-id^="cluster.pod.default.web-"]')]
+  assert.match(await p.text('stage.node.node-1'), /node-1: Ready/);
+  const pod = await p.page.evaluate(() => [...document.querySelectorAll('#mirror [data-id^="stage.pod.default.web-"]')]
     .find(e => e.tagName === 'BUTTON' && e.textContent.includes('node-1')).dataset.id);
   await p.click(pod);
   assert.match(await p.text('object.yaml'), /^kind: Pod$/m);
@@ -322,9 +322,7 @@ panelTest('a cluster shows its nodes and pods, and why they are as they are', 's
   const chain = await p.text('why.chain');
   for (const part of [/kube-scheduler on cp/, /queue "replicaset"/, /Deployment default\/web was created/, /kube-addons/]) assert.match(chain, part);
   await p.screenshot('cluster.png');
-  const tile = await p.place('cluster.node.node-2');
-  await p.page.mouse.click(tile.x, tile.y);
-  await p.settled();
+  await p.press('stage.node.node-2');
   assert.equal(await p.text('object.name'), 'node-2');
 });
 

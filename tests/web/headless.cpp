@@ -80,7 +80,9 @@ void Headless::frame() {
   while (shell_->is_busy()) shell_->tick(0.01);
   shell_->tick(0);
   ImGui::NewFrame();
-  shell_->draw(mirror_, {});
+  ui::TextHost host;
+  host.edit = [](auto...) {};  // as in a browser, texts come by post()
+  shell_->draw(mirror_, host);
   ImGui::EndFrame();
 }
 

@@ -42,7 +42,7 @@ TEST_CASE("Every colour of text stands out from every ground by 4.5 to 1") {
 }
 
 TEST_CASE("A cluster opens when it runs, unless the link names a step") {
-  Headless page("s=k8s/self-healing");
+  Headless page(GENERATE("s=k8s/self-healing", "s=k8s/rolling-update", "s=k8s/drain-with-pdb"));
   const auto& cluster = page.app().session().cluster();
   CHECK(cluster.pods().size() >= 3);
   CHECK(cluster.count(sim::k8s::view::PodLook::kReady) == cluster.pods().size());
@@ -154,6 +154,7 @@ TEST_CASE("Commands that read change nothing; others are inputs") {
   const Session& session = page.app().session();
   const auto type = [&](const char* line) {
     page.post("console.line", "enter", line);
+    REQUIRE_FALSE(page.app().console.answers().empty());
     return page.app().console.answers().back().text;
   };
   const uint64_t hash = session.hash();

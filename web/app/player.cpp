@@ -36,6 +36,7 @@ Tempo fitting_tempo(const Session& session) {
 /// Whether its nodes are ready and its pods have come up, or have had their time for it.
 bool has_come_up(const Session& session) {
   using sim::k8s::view::PodLook;
+  constexpr engine::Instant kEarliest{5'000'000'000};  // controllers wait for their lease
   constexpr engine::Instant kLatest{15'000'000'000};
   constexpr size_t kManyPods = 200;
   const sim::k8s::view::ClusterView& cluster = session.cluster();
@@ -45,7 +46,8 @@ bool has_come_up(const Session& session) {
   if (cluster.pods().size() > kManyPods) return cluster.count(PodLook::kReady) > 0;
   const auto is_ready = [](const auto& node) { return node.second.is_ready; };
   const auto is_own = [](const auto& pod) { return pod.second.space != "kube-system"; };
-  return std::all_of(cluster.nodes().begin(), cluster.nodes().end(), is_ready) &&
+  return session.now() >= kEarliest &&
+         std::all_of(cluster.nodes().begin(), cluster.nodes().end(), is_ready) &&
          cluster.count(PodLook::kStarting) + cluster.count(PodLook::kPending) == 0 &&
          (session.scenario().manifests.empty() ||
           std::any_of(cluster.pods().begin(), cluster.pods().end(), is_own));

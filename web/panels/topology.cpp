@@ -147,12 +147,18 @@ void mirror_map(App& app, const NetworkMap& map) {
                          {map.center(machine.id) - map.node_size * 0.5F,
                           map.center(machine.id) + map.node_size * 0.5F});
     }
+    const ImVec2 middle = map.center(machine.id);
+    ui::focus_ring("node." + machine.name, {middle - map.node_size / 2, middle + map.node_size / 2},
+                   8);
   }
   for (const MapLink& link : map.links) {
     if (ui::mirrored_item(link_id(view, link), link_label(view, link))) {
       app.desk.open_menu(link_menu(app.session(), link.from, link.to),
                          {middle_of(map, link), middle_of(map, link)});
     }
+    const ImVec2 reach(12, 12);
+    ui::focus_ring(link_id(view, link),
+                   {middle_of(map, link) - reach, middle_of(map, link) + reach}, 12);
   }
 }
 

@@ -15,9 +15,9 @@ namespace {
 /// Short runs are shown whole from the start: the scrubber and the lanes know where they lead.
 /// Close together at first; the timeline spreads them as memory demands.
 constexpr uint64_t kSnapshotSpacing = 8;
-constexpr uint64_t kDiscoverSteps = 2'000;
+constexpr uint64_t kDiscoverSteps = 10'000;
 constexpr size_t kValueBytes = size_t{4} << 20;
-constexpr double kDiscoverBudgetMs = 60;
+constexpr double kDiscoverBudgetMs = 400;
 
 double now_ms() {
   const auto since = std::chrono::steady_clock::now().time_since_epoch();
@@ -245,7 +245,8 @@ void Session::seek(uint64_t position) {
 void Session::look_ahead() {
   moved();
   const uint64_t from = position();
-  const double until = now_ms() + kDiscoverBudgetMs;
+  // A cluster runs until its time is up; there is no end to discover.
+  const double until = now_ms() + (has_cluster() ? 0 : kDiscoverBudgetMs);
   for (uint64_t taken = 0; taken < kDiscoverSteps && step() && now_ms() < until; ++taken) {
   }
   timeline_->seek(from);

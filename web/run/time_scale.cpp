@@ -6,7 +6,6 @@
 namespace web {
 
 void TimeScale::catch_up(const Session& session) {
-  constexpr uint64_t kShortRunSteps = 2'000;
   constexpr size_t kTicksMax = 32'768;
   const engine::Timeline& timeline = session.timeline();
   if (serial_ != session.serial() || branch_ != timeline.active_branch()) *this = TimeScale();
@@ -22,10 +21,17 @@ void TimeScale::catch_up(const Session& session) {
   const bool has_ended = timeline.run_end() != engine::RunEnd::kNotYet;
   const engine::Instant until = timeline.run().until();
   end_ = has_ended || until == engine::kEndOfTime ? ticks_.back().at : until;
-  time_weight_ = end_.ns == 0 ? 0 : has_ended && steps_ <= kShortRunSteps ? 0.5 : 1;
+  if (end_.ns == 0) {
+    time_weight_ = 0;
+  } else if (!has_ended || session.has_cluster()) {
+    time_weight_ = 1;
+  } else {
+    time_weight_ = longest_pause_ns_ > end_.ns / 2 ? 0.2 : 0.5;
+  }
 }
 
 void TimeScale::note(const Tick& tick) {
+  longest_pause_ns_ = std::max(longest_pause_ns_, tick.at.ns - ticks_.back().at.ns);
   if (tick.at.ns - ticks_.back().at.ns > grain_ns_) ticks_.push_back(tick);
 }
 

@@ -1,8 +1,9 @@
 // web/run/time_scale.h: where on a line the steps of a history lie.
 //
-// Time has its share of the line. In a short run half of the line goes to the steps, so that those
-// of one instant get room; where no time passes, all of it. A run that ends at a set time has the
-// line to that time from the start. Bounded: of a long run not every instant is kept.
+// Time has its share of the line. Of programs whose end is known, half of the line goes to the
+// steps, so that those of one instant get room; more if most of the time is one pause, and where no
+// time passes, all of it. A run that ends at a set time has the line to that time from the start.
+// Bounded: of a long run not every instant is kept.
 
 #pragma once
 
@@ -42,6 +43,7 @@ class TimeScale {
   engine::TraceLog::Place read_to_;
   std::vector<Tick> ticks_ = {Tick()};
   int64_t grain_ns_ = 0;  // instants that lie closer are one
+  int64_t longest_pause_ns_ = 0;
   uint64_t steps_ = 0;
   engine::Instant end_;
   double time_weight_ = 0;
