@@ -98,7 +98,7 @@ if(EMSCRIPTEN AND ORRERY_PRESET STREQUAL "web" AND EXISTS "${ORRERY_DEPS}/sdl2/s
   file(READ "${EMSCRIPTEN_ROOT_PATH}/tools/ports/sdl2.py" port)
   string(REGEX MATCH "srcs = '''([^']*)'''" match "${port}")
   string(REGEX MATCHALL "[^ \n]+" sdl_names "${CMAKE_MATCH_1}")
-  list(APPEND sdl_names thread/generic/SDL_syscond.c thread/generic/SDL_sysmutex.c
+  list(APPEND sdl_names joystick/dummy/SDL_sysjoystick.c thread/generic/SDL_syscond.c thread/generic/SDL_sysmutex.c
     thread/generic/SDL_syssem.c thread/generic/SDL_systhread.c thread/generic/SDL_systls.c)
   list(TRANSFORM sdl_names PREPEND "${ORRERY_DEPS}/sdl2/src/")
   third_party_library(sdl2 SOURCES ${sdl_names} INCLUDE "${ORRERY_DEPS}/sdl2/include")

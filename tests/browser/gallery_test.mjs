@@ -22,7 +22,7 @@ function orrery(...words) {
 }
 
 const {pageTest} = pageTests();
-const hasEnded = async p => !['At the start', 'Paused'].includes(await p.text('outcome'));
+const hasEnded = async p => await p.node('story.another').count() > 0 || !['At the start', 'Paused'].includes(await p.text('outcome'));
 
 async function walk(p, name) {
   await p.page.evaluate(link => { location.hash = link; }, `s=${name}`);
@@ -40,6 +40,7 @@ async function walk(p, name) {
     assert.deepEqual(await p.place('story.next'), button, name);
     assert.equal(await p.node('story').locator('[data-id^="story.answer"]:not([data-at])').count(), 0, `the answers of ${name} are in sight`);
   }
+  await p.key('End');
   const [, hash, steps] = /hash=(\w+) steps=(\d+)/.exec(orrery('run', name));
   assert.equal(await p.text('history.hash'), `Hash of history ${hash}`);
   assert.equal(await p.step(), Number(steps));

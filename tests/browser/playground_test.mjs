@@ -370,10 +370,10 @@ pageTest('the story asks, and plays on until it happens', 's=go/deadlock', {}, a
   await p.click('story.next');
   await p.page.waitForFunction(() => document.querySelector('[data-id="story.1"]'));
   await p.settled();
-  assert.match(await p.text('story.question'), /What will happen\?$/);
+  assert.match(await p.text('story.question'), /What happens\?$/);
   await p.key('Enter');
   await p.settled();
-  assert.match(await p.text('story.2'), /a cycle/);
+  assert.match(await p.text('story.text'), /a circle of waiting/);
 });
 
 panelTest('an edited scenario shows its mistakes, runs, and travels in the link', 's=go/mutex', {}, async p => {

@@ -17,7 +17,7 @@ constexpr float kHeading = 34;
 
 /// The stories to begin with, each at its best moment.
 constexpr std::string_view kFirst[] = {
-    "s=go/mutex&seed=3&policy=random&k.LOCKED=false&k.GOROUTINES=2",
+    "s=go/mutex&seed=8&policy=random&k.LOCKED=false&k.GOROUTINES=2",
     "s=k8s/self-healing&until=42000000000",
     "s=grpc/deadlines&until=1000000000",
 };

@@ -139,6 +139,11 @@ void draw_time_line(App& app, const TimeScale& scale, std::vector<stages::Mark> 
   canvas().AddRectFilled({line.left, line.y - 2}, knob + ImVec2(0, 2), colors.accent, 2);
   const std::vector<stages::Mark> own = time_line::own_marks(app);
   marks.insert(marks.begin(), own.begin(), own.end());
+  for (const stages::Mark& failure : marks) {
+    for (size_t i = 0; failure.is_failure && i < own.size(); ++i) {
+      marks[i].is_failure = marks[i].is_failure || marks[i].step == failure.step;
+    }
+  }
   time_line::draw_axis(line);
   time_line::draw_marks(app, line, marks);
   canvas().AddCircleFilled(knob, kKnob, colors.accent);

@@ -19,7 +19,12 @@ const char* end_of(std::string_view text) {
 /// How much of [at, end) fits a line. Chinese has no blanks: a line may end after most signs.
 const char* end_of_line(ImFont* face, float size, const char* at, const char* end, float width) {
   const char* const by_words = face->CalcWordWrapPosition(size, at, end, width);
-  if (language() != "zh" || by_words == end) return by_words;
+  if (by_words == end) return by_words;
+  if (language() != "zh") {
+    // ImGui also ends a line after a quote or a dot within a word.
+    const size_t blank = std::string_view(at, static_cast<size_t>(by_words - at) + 1).rfind(' ');
+    return blank == std::string_view::npos || blank == 0 ? by_words : at + blank;
+  }
   constexpr std::string_view kNeverFirst[] = {"\xEF\xBC\x8C", "\xE3\x80\x82", "\xEF\xBC\x9A",
                                               "\xEF\xBC\x9B", "\xEF\xBC\x9F", "\xE3\x80\x81",
                                               "\xEF\xBC\x89", "\xE2\x80\x9D", "\xEF\xBC\x81"};

@@ -210,7 +210,7 @@ void draw_programs(const Sheet& sheet) {
     }
     sheet.scene.tell("programs." + machine->name, joined(words));
     words.resize(std::min(words.size(), kLinesMax));
-    const float half = std::min(95 * sheet.zoom, sheet.gap / 2 - 12);
+    const float half = std::min({95 * sheet.zoom, sheet.gap / 2 - 12, sheet.body.GetWidth() / 5});
     const float middle = std::min(x, sheet.body.Max.x - half);
     const float bottom = top + static_cast<float>(words.size() + 1) * line;
     canvas().AddRectFilled({middle - half, top}, {middle + half, bottom}, colors.raised, 12);
