@@ -4,19 +4,18 @@
 #include <string_view>
 
 #include "sim/json/print.h"
+#include "sim/json/scientific.h"
 
 namespace sim::json {
 
 void append_go_number(std::string& out, double number, int exponent_end) {
-  char text[40];
-  const char* const end =
-      std::to_chars(text, text + sizeof text, number, std::chars_format::scientific).ptr;
-  const std::string_view scientific(text, static_cast<size_t>(end - text));
-  const size_t mark = scientific.find('e');
+  const std::string text = scientific(number);
+  const char* const end = text.data() + text.size();
+  const size_t mark = text.find('e');
   int exponent = 0;
-  std::from_chars(scientific.data() + mark + (scientific[mark + 1] == '+' ? 2 : 1), end, exponent);
+  std::from_chars(text.data() + mark + (text[mark + 1] == '+' ? 2 : 1), end, exponent);
   if (exponent < -4 || exponent >= exponent_end) {
-    out += scientific;
+    out += text;
   } else {
     append_float(out, number);
   }

@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "sim/json/parse.h"
+#include "sim/json/scientific.h"
 #include "sim/json/texts.h"
 #include "sim/text/ascii.h"
 
@@ -243,10 +244,8 @@ void append_quoted(std::string& out, std::string_view text, bool for_html) {
 
 // The shortest digits that give the number again, laid out as Go does.
 void append_float(std::string& out, double number) {
-  char text[40];
-  const char* const end =
-      std::to_chars(text, text + sizeof text, number, std::chars_format::scientific).ptr;
-  std::string_view rest(text, static_cast<size_t>(end - text));
+  const std::string text = scientific(number);
+  std::string_view rest = text;
   if (rest[0] == '-') {
     out += '-';
     rest.remove_prefix(1);
@@ -263,8 +262,7 @@ void append_float(std::string& out, double number) {
     if (digits.size() > 1) out += '.';
     out += std::string_view(digits).substr(1);
     out += is_negative ? "e-" : "e+";
-    const auto size = std::to_chars(text, text + sizeof text, is_negative ? -exponent : exponent);
-    out.append(text, size.ptr);
+    out += std::to_string(is_negative ? -exponent : exponent);
     return;
   }
   if (exponent < 0) {

@@ -47,7 +47,7 @@ person('a learner guesses, takes the lock away and finds the lost update', SCREE
     await press(p, 'story.next');
   }
   await press(p, 'story.next');
-  assert.match(await p.text('worlds.now'), /LOCKED=false|counter/);
+  assert.match(await p.node('worlds.now').getAttribute('aria-label'), /LOCKED=false/);
   await press(p, 'to-end');
   assert.match(await p.text('worlds.now'), /lost/);
   assert.doesNotMatch(await p.text('story'), /took the lock|invariant/);
@@ -86,8 +86,8 @@ person('an engineer finds a reset stream, opens its packets and shares them', SC
   await enter(p, 'grpc/deadlines');
   await p.key('Control+k');
   await enter(p, 'RST_STREAM');
-  assert.match(await p.text('events'), /RST_STREAM/);
-  await press(p, await thing(p, /shop/));
+  assert.match(await p.text('message.0'), /RST_STREAM/);
+  await press(p, await thing(p, /→.*DeadlineExceeded/));
   const bytes = await p.text('bytes');
   await withPage(browser, new URL(p.page.url()).hash.slice(1), SCREENS.desk, async other => {
     assert.equal(await other.text('bytes'), bytes);

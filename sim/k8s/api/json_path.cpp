@@ -4,6 +4,7 @@
 #include <compare>
 #include <optional>
 
+#include "sim/json/go_text.h"
 #include "sim/json/print.h"
 
 namespace sim::k8s {
@@ -13,15 +14,6 @@ using engine::Error;
 using engine::errorf;
 using json::Kind;
 using json::Value;
-
-// As Go's %v: the shortest digits, with an exponent from 1e+06 on, and below 1e-04.
-void append_go_float(std::string& out, double number) {
-  char text[64];
-  const double size = number < 0 ? -number : number;
-  const bool fixed = size == 0 || (size >= 1e-4 && size < 1e6);
-  const auto form = fixed ? std::chars_format::fixed : std::chars_format::scientific;
-  out.append(text, std::to_chars(text, text + sizeof text, number, form).ptr);
-}
 
 void append_go_words(std::string& out, const Value& value) {
   switch (value.kind()) {
@@ -33,7 +25,7 @@ void append_go_words(std::string& out, const Value& value) {
       out += value.text();
       return;
     case Kind::kFloat:
-      append_go_float(out, value.number());
+      json::append_go_number(out, value.number(), 6);  // an exponent from 1e+06 on
       return;
     case Kind::kBool:
     case Kind::kInteger:

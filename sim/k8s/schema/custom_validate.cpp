@@ -5,6 +5,7 @@
 
 #include "engine/task/print.h"
 #include "sim/json/print.h"
+#include "sim/json/scientific.h"
 #include "sim/k8s/api/time.h"
 #include "sim/k8s/schema/custom.h"
 
@@ -185,11 +186,7 @@ class Validator {
       json::append_float(out, bound);
       return out;
     }
-    char digits[40];
-    char* const end =
-        std::to_chars(digits, digits + sizeof digits, bound, std::chars_format::scientific).ptr;
-    out.assign(digits, end);
-    return out;
+    return json::scientific(bound);
   }
 
   void too_many(const std::string& path, size_t is, const Value& most) {
