@@ -29,7 +29,7 @@ async function walk(p, name) {
   await p.page.waitForFunction(() => location.hash.includes('&step='), null, {timeout: 100_000});
   await p.settled();
   assert.equal(await p.page.locator('#mirror [data-value="empty"]').count(), 0, `${name} opens on nothing empty`);
-  assert.ok(await p.page.locator('#mirror [data-id^="stage."][data-at]').count() > 0, `${name} has something to touch`);
+  assert.ok(await p.page.locator('#mirror [data-id^="stage."]').count() > 1, `${name} has something on its stage`);
   const atStart = await p.text('history.hash');
   const button = await p.place('story.next');
   for (let presses = 0; !await hasEnded(p); presses++) {

@@ -38,7 +38,7 @@ async function enter(p, words) {
 }
 
 // The first thing on the stage that says these words.
-const thing = (p, words) => p.page.locator('#mirror button[data-id^="stage."][data-at]', {hasText: words}).first().getAttribute('data-id');
+const thing = (p, words, kind = '') => p.page.locator(`#mirror button[data-id^="stage.${kind}"][data-at]`, {hasText: words}).first().getAttribute('data-id');
 
 person('a learner guesses, takes the lock away and finds the lost update', SCREENS.laptop, async p => {
   await press(p, 'gallery.first.go/mutex');
@@ -87,7 +87,7 @@ person('an engineer finds a reset stream, opens its packets and shares them', SC
   await p.key('Control+k');
   await enter(p, 'RST_STREAM');
   assert.match(await p.text('message.0'), /RST_STREAM/);
-  await press(p, await thing(p, /→.*DeadlineExceeded/));
+  await press(p, await thing(p, /DeadlineExceeded/, 'call.'));
   const bytes = await p.text('bytes');
   await withPage(browser, new URL(p.page.url()).hash.slice(1), SCREENS.desk, async other => {
     assert.equal(await other.text('bytes'), bytes);

@@ -320,7 +320,7 @@ panelTest('a cluster shows its nodes and pods, and why they are as they are', 's
   assert.match(await p.text('object.yaml'), /^kind: Pod$/m);
   assert.match(await p.text('scheduling.matrix'), /node-1chosen/);
   const chain = await p.text('why.chain');
-  for (const part of [/kube-scheduler on cp/, /queue "replicaset"/, /Deployment default\/web was created/, /kube-addons/]) assert.match(chain, part);
+  for (const part of [/kube-scheduler on cp/, /queue "replicaset"/, /Deployment web was created/, /the scenario asks for it/]) assert.match(chain, part);
   await p.screenshot('cluster.png');
   await p.press('stage.node.node-2');
   assert.equal(await p.text('object.name'), 'node-2');

@@ -25,11 +25,12 @@ constexpr double kGlideRateMax = 40;
 /// Clusters in real time; a program slowly enough to be followed, unless that takes minutes.
 Tempo fitting_tempo(const Session& session) {
   constexpr size_t kRealTime = 6;
+  constexpr size_t kFastest = 6;
   constexpr double kRunSeconds = 45;
   if (session.has_cluster()) return {kRealTime, true};
   const double wanted = static_cast<double>(session.known_end()) / kRunSeconds;
   size_t speed = 0;
-  while (speed + 2 < kSpeeds.size() && kSpeeds[speed].steps_per_second < wanted) ++speed;
+  while (speed < kFastest && kSpeeds[speed].steps_per_second < wanted) ++speed;
   return {speed, false};
 }
 

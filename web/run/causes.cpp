@@ -172,6 +172,11 @@ Cause cause_from(const sim::k8s::view::ChangeView& change) {
     const std::string& writer = change.command.empty() ? change.client : change.command;
     cause.detail =
         "written by " + writer.substr(0, writer.find_first_of("/ ")) + " on " + change.machine;
+    if (!change.queue.empty()) {
+      const bool was_told = change.how == decltype(change.how)::kChange;
+      cause.detail += (was_told ? "\nits watch put it into the queue \"" : "\nfrom its queue \"") +
+                      change.queue + "\"";
+    }
   } else if (change.is_unanswered) {
     cause.detail = "The answer is still on its way to who wrote it.";
   }

@@ -193,7 +193,7 @@ void draw_columns(const Scene& scene, std::vector<Column>& columns, float scale)
   ImGui::Dummy({1, 1});
 }
 
-/// The machine before anything is on it.
+/// The machine before anything is on it, and in dashes what will stand there.
 void draw_bare(const Scene& scene) {
   const sim::scenario::Node& machine = scene.session.scenario().topology.nodes.front();
   const std::string words =
@@ -201,12 +201,24 @@ void draw_bare(const Scene& scene) {
   const std::string size = fmt::format("cores: {} · memory: {}", machine.cores,
                                        docker::bytes_size(machine.memory_bytes));
   const ui::Rect& room = scene.room;
-  canvas().AddRectFilled(room.Min, room.Max, colors.ground, kGap);
-  ui::draw_centered(room.GetCenter() - ImVec2(0, 32), machine.name, {ui::Face::kStrong, 28},
-                    colors.text);
-  ui::draw_centered(room.GetCenter(), ui::tr(size), kWords, colors.text, room.GetWidth());
-  ui::draw_centered(room.GetCenter() + ImVec2(0, 26), ui::tr(words), kAside, colors.muted,
-                    room.GetWidth());
+  const float row = std::min(room.GetHeight() / 6, 64.0F);
+  const float side = std::max((room.GetWidth() - 12 * row) / 2, 0.0F);
+  ui::Rect part(room.Min.x + side, room.GetCenter().y - 3 * row, room.Max.x - side, 0);
+  const auto outline = [&](float rows, const char* name, const char* about, ImU32 color) {
+    part.Max.y = part.Min.y + rows * row - kGap;
+    ui::draw_dashed(part, color, kGap, 1.5F);
+    ui::draw_centered(part.GetCenter() - ImVec2(0, 11), ui::tr(name), kName, color);
+    ui::draw_centered(part.GetCenter() + ImVec2(0, 11), ui::tr(about), kAside, colors.muted,
+                      part.GetWidth());
+    part.Min.y += rows * row;
+  };
+  outline(2.8F, "a container", "processes with limits, and the files that they write",
+          colors.running);
+  outline(1.7F, "its image", "layers of files, read-only and shared", colors.ready);
+  part.Max.y = part.Min.y + 1.5F * row;
+  canvas().AddRectFilled(part.Min, part.Max, colors.raised, kGap);
+  ui::draw_centered(part.GetCenter() - ImVec2(0, 11), machine.name, kName, colors.text);
+  ui::draw_centered(part.GetCenter() + ImVec2(0, 11), ui::tr(size), kAside, colors.muted);
   scene.tell("machine", size + "\n" + words);
 }
 
