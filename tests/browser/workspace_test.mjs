@@ -89,9 +89,9 @@ panelTest('what was done by hand can be moved, edited and undone', 's=net/http-h
 
 panelTest('a border between panels is dragged, and stays there after a reload', 's=go/mutex&step=6', {}, async p => {
   const before = await p.place('run-next.8');
-  await p.page.mouse.move(914, 600);
+  await p.page.mouse.move(854, 600);
   await p.page.mouse.down();
-  await p.page.mouse.move(794, 600, {steps: 6});
+  await p.page.mouse.move(734, 600, {steps: 6});
   await p.page.mouse.up();
   await p.settled();
   const after = await p.place('run-next.8');

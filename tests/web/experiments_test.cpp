@@ -72,3 +72,19 @@ TEST_CASE("The table over seeds finds the lost updates, and a row leads to such 
   CHECK(page.app().session().verdict().kind == sim::scenario::VerdictKind::kInvariantFailed);
   CHECK(sweep.runs_done() == 200);
 }
+
+TEST_CASE("A story's experiment compares runs that differ in its knobs alone") {
+  Headless page("s=go/mutex");
+  page.click("to-end");
+  page.click("story.next");
+  CHECK(page.find("worlds.now")->label == "Now · LOCKED=false");
+  CHECK(page.app().experiments.beside()->spec().policy == engine::Policy::kRandom);
+}
+
+TEST_CASE("A difference is told from where it begins") {
+  const std::vector<Incident> before{{1, {}, "“Waiting for the rollout to finish: 2 of 4”"}};
+  const std::vector<Incident> now{{1, {}, "“Waiting for the rollout to finish: 3 of 4”"}};
+  CHECK(first_difference(before, now).value_or(Incident()).words ==
+        "“… finish: 3 of 4”, instead of: “… finish: 2 of 4”");
+  CHECK_FALSE(first_difference(now, now));
+}

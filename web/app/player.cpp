@@ -21,6 +21,7 @@ constexpr double kTravelBudgetMs = 150;
 constexpr double kGlideSeconds = 0.3;
 constexpr double kGlideSecondsMax = 0.4;
 constexpr double kGlideRateMax = 40;
+constexpr size_t kManyPods = 200;
 
 /// Clusters in real time; a program slowly enough to be followed, unless that takes minutes.
 Tempo fitting_tempo(const Session& session) {
@@ -39,7 +40,6 @@ bool has_come_up(const Session& session) {
   using sim::k8s::view::PodLook;
   constexpr engine::Instant kEarliest{5'000'000'000};  // controllers wait for their lease
   constexpr engine::Instant kLatest{15'000'000'000};
-  constexpr size_t kManyPods = 200;
   const sim::k8s::view::ClusterView& cluster = session.cluster();
   if (session.now() >= kLatest) return true;
   if (cluster.nodes().empty()) return false;
@@ -182,7 +182,12 @@ void Player::travel(double budget_ms) {
   const auto is_told = [&] { return session_->story_step().value_or(0) > 0; };
   while (is_moving() && std::chrono::steady_clock::now() < until) {
     const bool more = session_->forward(kStepsBetweenLooks, HUGE_VAL, is_told);
-    if (!more || is_told() || has_come_up(*session_)) motion_ = Motion::kNone;
+    // A moment later, endpoints and counts have followed the pods.
+    if (opens_at_ == engine::kEndOfTime && has_come_up(*session_)) {
+      const bool is_busy = session_->cluster().pods().size() > kManyPods;
+      opens_at_ = session_->now() + (is_busy ? 0 : 2) * engine::kSecond;
+    }
+    if (!more || is_told() || session_->now() >= opens_at_) motion_ = Motion::kNone;
     if (is_told() && session_->position() > 0) session_->seek(session_->position() - 1);
   }
 }
@@ -194,6 +199,7 @@ void Player::begin(Motion motion, Goal goal) {
   missed_.clear();
   return_to_.reset();
   destination_ = 0;
+  opens_at_ = engine::kEndOfTime;
   moved_seconds_ = 0;
   owed_steps_ = 1;  // the first step comes at once
   if (is_moving()) look_out();

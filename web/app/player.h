@@ -130,6 +130,7 @@ class Player {
   std::string missed_;
   std::optional<uint64_t> return_to_;  // if nothing is found
   uint64_t destination_ = 0;
+  engine::Instant opens_at_;  // of a cluster that has come up
   Lookout lookout_;
   double moved_seconds_ = 0;
   double played_to_ns_ = 0;  // with a pace of virtual time

@@ -12,7 +12,7 @@ namespace web::panels::console_panel {
 namespace {
 
 constexpr size_t kOffered = 6;
-constexpr ui::Style kMono{ui::Face::kMono, 15};
+constexpr ui::Style kMono{ui::Face::kMono, 16};
 
 struct State {
   std::string line;

@@ -8,9 +8,9 @@ constexpr Panel kPanels[] = {
     {"setup", "Change", setup, Region::kRun},
     {"branches", "Branches", branches, Region::kRun},
     {"stops", "Stops", stops, Region::kRun},
-    {"cluster", "Stage", nullptr, Region::kPictures},  // links know it by that name
     {"topology", "Network", topology, Region::kPictures, Needs::kNetwork, true},
     {"lanes", "Timeline", lanes, Region::kPictures},
+    {"cluster", "Stage", nullptr, Region::kPictures},  // links know it by that name
     {"charts", "Charts", charts, Region::kPictures},
     {"compare", "Compare", compare, Region::kPictures},
     {"seeds", "Many seeds", seeds, Region::kPictures},

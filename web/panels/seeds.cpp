@@ -70,6 +70,7 @@ void draw_row(App& app, size_t index) {
   size_t seed =
       failing == row.outcomes.end() ? 1 : static_cast<size_t>(failing - row.outcomes.begin()) + 1;
   if (ui::visible()) {
+    const ui::Letters letters({ui::Face::kBody, 16}, colors.text);
     const float width = ImGui::GetContentRegionAvail().x - 16;
     const size_t lines = (sweep.seeds() + kBarsInLine - 1) / kBarsInLine;
     const float foot = 27 + kBar * static_cast<float>(lines);
@@ -78,7 +79,7 @@ void draw_row(App& app, size_t index) {
                  {.chosen = is_watched ? 0.08F : 0, .hover = 0.4F});
     const ImVec2 at = spot.at + ImVec2(8, 0);
     ui::draw_text(at + ImVec2(0, 6), title, kTitle, colors.text, width);
-    ui::draw_paragraph(at + ImVec2(0, foot), width, summary, colors.muted);
+    ui::draw_paragraph(at + ImVec2(0, foot), width, summary, colors.text);
     const size_t under = draw_bars(row, sweep.seeds(), is_watched ? app.session().spec().seed : 0,
                                    {at + ImVec2(0, 27), at + ImVec2(width, foot)});
     if (spot.is_hovered && under > 0) {

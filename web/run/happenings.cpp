@@ -123,7 +123,7 @@ std::string changes_text(const Session& session) {
     changes.push_back(ui::tr("policy = " + std::string(engine::policy_name(spec.policy))));
   }
   if (spec.seed != Link().seed) changes.push_back(ui::tr("seed = " + std::to_string(spec.seed)));
-  return changes.empty() ? "" : ui::tr("You set " + joined(changes));
+  return changes.empty() ? "" : ui::tr("This run has " + joined(changes));
 }
 
 std::string happening_text(const Session& session) {
@@ -149,16 +149,20 @@ std::function<bool(const Session&)> next_happening(const Session& session) {
   using namespace happenings;
   // In a cluster, messages never cease.
   const Worth least = session.has_cluster() ? kFailure : kNews;
-  return [least, revision = session.cluster().revision()](const Session& now) mutable {
-    if (now.has_cluster()) {
-      for (const std::string& change : sim::k8s::view::changes_since(now.world(), revision)) {
-        if (change.starts_with("Pod ") || change.starts_with("Node ")) return true;
-      }
-    }
-    return now.has_just([least](const auto& placed) {
-      return placed.event.kind == EventKind::kOutput || worth_of(placed.event.kind) >= least;
-    });
-  };
+  // Who has broken something there waits for the cluster to notice, whatever is printed meanwhile.
+  const bool reads_output = !session.has_cluster() || last_deed(session) == nullptr;
+  return
+      [least, reads_output, revision = session.cluster().revision()](const Session& now) mutable {
+        if (now.has_cluster()) {
+          for (const std::string& change : sim::k8s::view::changes_since(now.world(), revision)) {
+            if (change.starts_with("Pod ") || change.starts_with("Node ")) return true;
+          }
+        }
+        return now.has_just([=](const auto& placed) {
+          return (reads_output && placed.event.kind == EventKind::kOutput) ||
+                 worth_of(placed.event.kind) >= least;
+        });
+      };
 }
 
 }  // namespace web

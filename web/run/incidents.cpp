@@ -64,11 +64,20 @@ std::optional<Incident> first_difference(std::span<const Incident> before,
   if (old == before.end() && fresh == now.end()) return {};
   if (fresh == now.end())
     return Incident{UINT64_MAX, old->at, ui::tr("only before: " + ui::tr_report(old->words))};
-  const std::string words = ui::tr_report(fresh->words);
-  const bool is_alone = old == before.end() || fresh->at + engine::kSecond < old->at;
-  return Incident{fresh->step, fresh->at,
-                  ui::tr(is_alone ? "only now: " + words
-                                  : words + ", instead of: " + ui::tr_report(old->words))};
+  std::string words = ui::tr_report(fresh->words);
+  if (old == before.end() || fresh->at + engine::kSecond < old->at) {
+    return Incident{fresh->step, fresh->at, ui::tr("only now: " + words)};
+  }
+  // Of a long beginning that both share, the last word stays.
+  constexpr size_t kLong = 24;
+  std::string others = ui::tr_report(old->words);
+  const auto shared = static_cast<size_t>(std::ranges::mismatch(words, others).in1 - words.begin());
+  if (const size_t cut = words.rfind(' ', shared - 2); shared > kLong && cut < shared) {
+    const char* const dots = words.starts_with("“") ? "“…" : "…";
+    words.replace(0, cut, dots);
+    others.replace(0, cut, dots);
+  }
+  return Incident{fresh->step, fresh->at, ui::tr(words + ", instead of: " + others)};
 }
 
 std::vector<Incident> only_in(std::span<const Incident> these, std::span<const Incident> others) {

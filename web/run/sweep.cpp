@@ -97,7 +97,9 @@ void Sweep::start_next() {
   spec_.policy = row->policy;
   std::optional<std::string> mistake;
   for (const sim::scenario::Knob& knob : row->knobs) {
-    if (!mistake) mistake = sim::scenario::set_knob(spec_.scenario, setting_text(knob));
+    if (!mistake)
+      mistake = sim::scenario::set_knob(spec_.scenario,
+                                        knob.name + "=" + sim::scenario::knob_text(knob.value));
   }
   const auto problems = sim::scenario::problems_of(spec_.scenario);
   if (!problems.empty()) mistake = problems.front().message;

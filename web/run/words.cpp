@@ -64,7 +64,11 @@ std::string short_clock(engine::Instant at) {
 }
 
 std::string setting_text(const sim::scenario::Knob& knob) {
-  return knob.name + "=" + sim::scenario::knob_text(knob.value);
+  const std::string value = sim::scenario::knob_text(knob.value);
+  const sim::scenario::KnobValue none = std::string("null");
+  if (knob.one_of.size() != 2 || std::ranges::count(knob.one_of, none) == 0)
+    return knob.name + "=" + value;
+  return ui::tr((knob.value == none ? "without “" : "with “") + knob.name + "”");
 }
 
 std::string state_text(const engine::GoroutineView& goroutine, engine::Policy policy) {

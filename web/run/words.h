@@ -17,7 +17,7 @@ int64_t round_step(double least);
 std::string clock_text(engine::Instant at);
 /// The same, rounded: `94 ms`, `3.2 s`, `1:20.5`.
 std::string short_clock(engine::Instant at);
-/// `LOCKED=false`
+/// `LOCKED=false`; of a piece of YAML that is there or null, `with “READINESS”`.
 std::string setting_text(const sim::scenario::Knob& knob);
 /// `runnable`, `chan receive on ch`, `sleep until 2s`. A place in the queue is told only where the
 /// policy keeps to the queue.

@@ -27,7 +27,8 @@ Frame frame_of(const FrameOptions& options) {
   if (options.story_height > 0) frame.story = take_foot(options.story_height, kMargin);
   if (!is_phone && !is_bare) frame.dock = take_side(kDock);
   if (options.has_door) {
-    const float door = ImFloor(ImClamp(window.x * 0.35F, 400.0F, 680.0F));
+    const float door = ImFloor(options.is_door_wide ? ImClamp(window.x * 0.52F, 400.0F, 900.0F)
+                                                    : ImClamp(window.x * 0.35F, 400.0F, 680.0F));
     frame.door = take_side(rest.GetWidth() - door < kStageLeast ? rest.GetWidth() : door);
   }
   frame.stage = rest;

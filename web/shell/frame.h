@@ -12,6 +12,7 @@ struct FrameOptions {
   ImVec2 window;
   float story_height = 0;
   bool has_door = false;
+  bool is_door_wide = false;  // for tables that programs print
   bool is_embedded = false;
 };
 

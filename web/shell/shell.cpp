@@ -140,6 +140,7 @@ void Shell::draw_parts() {
       frame_of({.window = window,
                 .story_height = has_story ? story_.height(app_, window.x - 2 * kMargin, most) : 0,
                 .has_door = has_door(app_),
+                .is_door_wide = desk.door == "console" || desk.door == "editor",
                 .is_embedded = is_embedded_});
   keep_panels();
   ui::mirror().hide(desk.palette_open);

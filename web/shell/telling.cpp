@@ -28,6 +28,7 @@ void carry_out(App& app, const Experiment& experiment) {
     app.experiments.sweep_is_stopped = false;
     return app.desk.show("seeds");
   }
+  const Link before = app.session().link();
   app.rerun([&](Link& link) {
     for (const auto& knob : experiment.knobs) {
       std::erase_if(link.knobs, [&](const auto& set) { return set.first == knob.first; });
@@ -37,6 +38,12 @@ void carry_out(App& app, const Experiment& experiment) {
     link.seed = experiment.seed.value_or(link.seed);
     link.choices.clear();
   });
+  // The two worlds are to differ in the knobs alone.
+  Link control = app.session().link();
+  if (experiment.knobs.empty() || (control.seed == before.seed && control.policy == before.policy))
+    return;
+  control.knobs = before.knobs;
+  app.open_beside(control);
 }
 
 void offer_endings(const App& app, Telling& out) {

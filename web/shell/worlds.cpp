@@ -29,6 +29,10 @@ void Worlds::draw_heading(App& app, ui::Rect& room) {
                                  : "First difference at " + short_clock(difference_->at) + ": ") +
         difference_->words;
   }
+  if (app.experiments.lags(app.session()) &&
+      app.experiments.beside()->now() + engine::kSecond < app.session().now()) {
+    words = "The run before catches up: " + short_clock(app.experiments.beside()->now());
+  }
   const bool asked = ui::mirrored_button("worlds.difference", words);
   ImGui::SetCursorScreenPos(room.Min);
   const ui::Spot spot =

@@ -60,6 +60,7 @@ struct Pill {
   std::string good = {};
   std::string bad = {};
   std::string more = {};  // where there is room
+  std::string note = {};  // for who asks
 };
 
 std::vector<Pill> pills_of(const Picture& picture) {
@@ -76,8 +77,9 @@ std::vector<Pill> pills_of(const Picture& picture) {
               "Service " + service.name};
     pill.good = tally.answered == 0 ? "no answer yet" : "answered: " + grouped(tally.answered);
     pill.more = tally.failed > 0 ? failure_words(traffic, *tally.last_failed) : service.ip;
-    if (tally.failed > 0) pill.bad = "failed: " + grouped(tally.failed);
+    if (tally.failed > 0) pill.bad = "failed here: " + grouped(tally.failed);
     if (tally.failed == 0 && tally.answered > 0) pill.good += ", none failed";
+    pill.note = "\nOnly requests that reach it count, not those that fail before, in DNS.";
     pills.push_back(std::move(pill));
   }
   for (const auto& budget : picture.facts.workloads.budgets) {
@@ -101,7 +103,7 @@ void draw_pill(Picture& picture, const Pill& pill, const ui::Rect& cell) {
   ui::draw_centered(box.GetCenter(), title, style, colors.text, width - 12);
   std::vector<std::string> all{pill.title, pill.good, pill.bad, pill.more};
   std::erase(all, "");
-  picture.touch(pill.id, pill.key, joined(all, "\n"), box);
+  picture.touch(pill.id, pill.key, joined(all, "\n") + pill.note, box);
   ImVec2 at(box.Max.x + kGap, box.GetCenter().y - style.size / 2);
   const auto write = [&](const std::string& said, ui::Style letters, ImU32 color) {
     if (said.empty() || at.x >= cell.Max.x) return;
@@ -120,7 +122,9 @@ void draw_dot(const Picture& picture, const Traffic::Route& route, float way, bo
   const bool is_before = has_wires && way < kToService;
   const auto wire = wire_between(picture, route.service, is_before ? route.client : route.server);
   if (!wire) return;
-  const float share = is_before ? 1 - way / kToService : (way - kToService) / (1 - kToService);
+  constexpr float kNearest = 0.85F;  // clear of what is written on the pod
+  const float share =
+      kNearest * (is_before ? 1 - way / kToService : (way - kToService) / (1 - kToService));
   canvas().AddCircleFilled(has_wires ? wire->at(share) : wire->to, 5.5F * picture.scale, color);
 }
 
