@@ -39,7 +39,7 @@ Tempo fitting_tempo(const Session& session) {
 bool has_come_up(const Session& session) {
   using sim::k8s::view::PodLook;
   constexpr engine::Instant kEarliest{5'000'000'000};  // controllers wait for their lease
-  constexpr engine::Instant kLatest{15'000'000'000};
+  constexpr engine::Instant kLatest{25'000'000'000};
   const sim::k8s::view::ClusterView& cluster = session.cluster();
   if (session.now() >= kLatest) return true;
   if (cluster.nodes().empty()) return false;
