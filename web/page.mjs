@@ -78,7 +78,7 @@ async function openFile(file) {
 // Keeps a link under a new key, or under the one that the address has. Empty: there is no room.
 function store(link) {
   const known = /^#stored=(\w+)$/.exec(location.hash)?.[1];
-  const scenarioText = text => new URLSearchParams(text).get('t');
+  const scenarioText = text => ['s', 't'].map(part => new URLSearchParams(text).get(part)).join();
   const key = known && scenarioText(host.load(`stored=${known}`)) === scenarioText(link) ? known : Date.now().toString(36);
   try {
     const all = Object.keys(localStorage).filter(each => each.startsWith(`${STORE}stored=`)).sort();

@@ -114,6 +114,9 @@ const char* Shell::check_result() const {
 
 void Shell::draw(ui::Mirror& mirror, const ui::TextHost& host) {
   app_.console.read_answers();
+  if (!app_.desk.door.empty() && panels::named(app_.desk.door) == nullptr) {
+    app_.notices.say("There is no panel \"" + std::exchange(app_.desk.door, {}) + "\".", true);
+  }
   const bool is_dark = app_.settings.is_dark();
   if (std::exchange(drawn_dark_, is_dark) != is_dark) ui::apply_theme(is_dark);
   const bool checks = check_ == Check::kAsked;

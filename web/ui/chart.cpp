@@ -68,7 +68,7 @@ std::string words_at(const Chart& what, double place) {
   const size_t at = index_of(what, place);
   std::string words = what.place_text(place);
   for (const Curve& curve : what.curves) {
-    if (at < curve.values.size()) {
+    if (at < curve.values.size() && place <= what.now) {
       words += "\n" + tr(curve.name) + ": " + what.value_text(curve.values[at]);
     }
   }
@@ -119,8 +119,10 @@ std::optional<double> chart(std::string_view id, const Chart& what, float height
       look.LineWeight = 1.6F;
       look.FillAlpha = 0.2F;
       if (curve.is_filled) look.Flags = ImPlotStairsFlags_Shaded;
-      ImPlot::PlotStairs(curve.name.c_str(), curve.values.data(),
-                         static_cast<int>(curve.values.size()), what.every, what.from, look);
+      ImPlot::PlotStairs(
+          curve.name.c_str(), curve.values.data(),
+          static_cast<int>(std::min(curve.values.size(), index_of(what, what.now) + 1)), what.every,
+          what.from, look);
     }
     const ImVec2 at = ImPlot::GetPlotPos();
     const ImVec2 size = ImPlot::GetPlotSize();

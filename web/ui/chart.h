@@ -1,4 +1,4 @@
-// web/ui/chart.h: curves over one axis, with a line where we are now.
+// web/ui/chart.h: curves over one axis, up to a line where we are now.
 //
 // The mirror says the present value of each curve. Does not: read anything of a run.
 
