@@ -280,6 +280,8 @@ function(orrery_page name)
   set_target_properties(${name} PROPERTIES SUFFIX ".js")
   target_link_options(${name} PRIVATE
     $<IF:$<BOOL:${ORRERY_SMALL}>,-Oz,-O1>
+    # Functions that stay apart and look alike pack better than those that are merged.
+    "$<$<BOOL:${ORRERY_SMALL}>:-sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=19,--skip-pass=merge-similar-functions>"
     -sENVIRONMENT=web
     -sMODULARIZE=1
     -sEXPORT_ES6=1

@@ -14,7 +14,11 @@ function(third_party_library name)
   target_include_directories(third_party_${name} SYSTEM PUBLIC ${arg_INCLUDE})
   target_compile_definitions(third_party_${name} PUBLIC ${arg_DEFINITIONS})
   target_compile_options(third_party_${name} PRIVATE -w)
-  if(EMSCRIPTEN)
+  if(EMSCRIPTEN AND ORRERY_PRESET STREQUAL "web")
+    # Nothing in the page catches, and visitors need not download others' assertions: the desktop and
+    # the tests keep them.
+    target_compile_options(third_party_${name} PRIVATE -Oz -DNDEBUG -fno-exceptions)
+  elseif(EMSCRIPTEN)
     target_compile_options(third_party_${name} PRIVATE -Oz $<$<COMPILE_LANGUAGE:CXX>:-fwasm-exceptions>)
   endif()
   target_link_libraries(third_party_${name} PUBLIC ${arg_DEPS})
@@ -71,6 +75,7 @@ if(EXISTS "${zlib}/zlib.h")
   list(TRANSFORM zlib_sources PREPEND "${zlib}/")
   list(TRANSFORM zlib_sources APPEND .c)
   third_party_library(zlib SOURCES ${zlib_sources} INCLUDE "${zlib}")
+  target_compile_definitions(third_party_zlib PRIVATE NO_GZIP)
 endif()
 
 set(lzma "${ORRERY_DEPS}/lzma/C")
@@ -146,10 +151,9 @@ if(TARGET third_party::sdl2 AND EXISTS "${bundle}/imgui/imgui.h")
   if(EMSCRIPTEN)
     # WebGL has no vertex offsets: with 16 bits a panel could not have more than 65,535 vertices.
     target_compile_definitions(third_party_imgui PUBLIC IMGUI_IMPL_OPENGL_ES3 ImDrawIdx=unsigned)
-    # What no visitor sees is not downloaded. The desktop and the tests keep the assertions.
+    # What no visitor sees is not downloaded.
     target_compile_definitions(third_party_imgui
-      PUBLIC IMGUI_DISABLE_DEBUG_TOOLS IMGUI_DISABLE_DEFAULT_FONT IMGUI_DISABLE_DEFAULT_SHELL_FUNCTIONS
-      PRIVATE NDEBUG)
+      PUBLIC IMGUI_DISABLE_DEBUG_TOOLS IMGUI_DISABLE_DEFAULT_FONT IMGUI_DISABLE_DEFAULT_SHELL_FUNCTIONS)
   endif()
   third_party_library(implot
     SOURCES "${bundle}/implot/implot.cpp" "${bundle}/implot/implot_items.cpp"

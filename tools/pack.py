@@ -14,7 +14,7 @@ import sys
 MIB = 1 << 20
 # WebAssembly has no alignment that position bits could tell.
 FILTERS = [{"id": lzma.FILTER_LZMA1, "preset": 9 | lzma.PRESET_EXTREME, "dict_size": 16 * MIB,
-            "lc": 3, "lp": 0, "pb": 0}]
+            "lc": 4, "lp": 0, "pb": 0}]
 PROPERTIES = 5
 
 

@@ -20,8 +20,8 @@ uint8_t input[kInputBytes];
 uint8_t header[kHeaderBytes];
 SizeT header_size = 0;
 CLzmaDec decoder;
-// At the default literal coding; tools/pack.py asks for no other.
-CLzmaProb probabilities[1984 + (0x300 << 3)];
+// For the literal coding that tools/pack.py asks for.
+CLzmaProb probabilities[1984 + (0x300 << 4)];
 
 void* allocate(ISzAllocPtr, size_t bytes) {
   return bytes <= sizeof probabilities ? probabilities : nullptr;

@@ -1,6 +1,6 @@
 // sim/json/scientific.h: the shortest digits that give a double again.
 //
-// The text is that of std::to_chars, whose tables for other forms would be 90 KB of the page's
+// The text is that of std::to_chars, whose tables for other forms would be 44 KB of the page's
 // download.
 
 #pragma once
