@@ -386,13 +386,7 @@ void Validator::check_one_key(const yaml::Node& node, const Json& branches,
 
 std::vector<Problem> validate(const yaml::Node& root, std::string_view schema_text,
                               std::span<const Format> formats, std::string_view file) {
-  // To read the schema takes longer than to check a file, and a gallery has many files.
-  thread_local std::string known_text;
-  thread_local Json schema;
-  if (known_text != schema_text) {
-    schema = Json::parse(schema_text, nullptr, false);
-    known_text = schema_text;
-  }
+  const Json schema = Json::parse(schema_text, nullptr, false);
   if (!schema.is_object()) {
     return {{std::string(file), 1, 1, "this build's scenario schema is not readable"}};
   }
