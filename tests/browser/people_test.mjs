@@ -86,8 +86,8 @@ person('an engineer finds a reset stream, opens its packets and shares them', SC
   await enter(p, 'grpc/deadlines');
   await p.key('Control+k');
   await enter(p, 'RST_STREAM');
-  assert.match(await p.text('message.0'), /RST_STREAM/);
-  await press(p, await thing(p, /DeadlineExceeded/, 'call.'));
+  assert.match(await p.text('bytes'), /RST_STREAM/);
+  await press(p, await thing(p, /ResourceExhausted/, 'call.'));
   const bytes = await p.text('bytes');
   await withPage(browser, new URL(p.page.url()).hash.slice(1), SCREENS.desk, async other => {
     assert.equal(await other.text('bytes'), bytes);

@@ -13,6 +13,7 @@ using Catch::Matchers::ContainsSubstring;
 void find(Headless& page, const char* words) {
   find_words(page.app(), words);
   page.settle();
+  if (page.find("door.close") != nullptr) page.click("door.close");  // of a packet that was found
 }
 
 std::string id_of(const Headless& page, std::string_view prefix, std::string_view words) {

@@ -30,6 +30,8 @@ void go_to(App& app, const Finding& finding) {
   if (finding.packet == SIZE_MAX) return;
   app.select({.flow = app.session().conversations().seat_of(finding.packet).flow,
               .packet = finding.packet});
+  // Who searches from a door goes on there.
+  if (app.desk.door.empty() && !app.desk.more_open) app.desk.show("connections");
 }
 
 void find_words(App& app, std::string_view words) {
