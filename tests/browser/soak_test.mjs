@@ -9,7 +9,9 @@ import {startBrowser} from './harness.mjs';
 
 const SECONDS = Number(process.env.ORRERY_SOAK_SECONDS ?? (process.env.ORRERY_LONG ? 3600 : 30));
 const SEED = Number(process.env.ORRERY_SEED ?? 1);
-const MEMORY_MOST = 1.5 * 2 ** 30;
+// Reserved, mostly untouched: 192 MiB each for the watched run, the one beside it, one that opens and one of the table
+// over seeds, and 96 MiB for the gallery's pictures. The rest is history.
+const MEMORY_MOST = 2 * 2 ** 30;
 const KEYS = ['.', ',', 'Space', 'Home', 'End', 'm', 'o', 'g', 'n', 'p', 'r', 't', 'h', 'b', 'v', 'l', 'Enter', 'Escape',
   '-', '=', 'Shift+ArrowRight', 'Shift+ArrowLeft', 'Control+k', 'ArrowDown', 'Tab'];
 const WORDS = ['step', 'show', 'open', 'kill', 'lock -main', '7', '3s', 'kubectl get pods', 'main', '{', '\u534f\u7a0b'];

@@ -8,6 +8,7 @@
 #include "sim/scenario/gallery.h"
 #include "sim/scenario/open.h"
 #include "web/run/calls.h"
+#include "web/run/regions.h"
 
 namespace web {
 namespace {
@@ -70,6 +71,8 @@ std::unique_ptr<Session> Session::open(const Link& link, std::string& problem, s
   session->spec_.choices = link.choices;
   engine::WorldOptions world;
   if (arena_bytes > 0) world.arena = {.reserve_bytes = arena_bytes, .limit_bytes = arena_bytes / 2};
+  if (arena_bytes == 0) session->region_ = lend_region(session->spec_.scenario);
+  world.arena.region = session->region_.get();
   session->run_ = sim::scenario::start(session->spec_, world);
   session->run_->world().trace().values() = engine::ValueLog(kValueBytes);
   session->timeline_ = std::make_unique<engine::Timeline>(

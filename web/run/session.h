@@ -169,6 +169,7 @@ class Session {
 
   Link origin_;
   sim::scenario::RunSpec spec_;
+  std::shared_ptr<engine::Region> region_;  // outlives the run
   std::unique_ptr<engine::Run> run_;
   std::unique_ptr<engine::Timeline> timeline_;
   std::map<uint32_t, sim::scenario::StoryFollower> stories_;  // by branch

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "web/run/regions.h"
 #include "web/run/words.h"
 #include "web/ui/language.h"
 
@@ -106,6 +107,9 @@ void Sweep::start_next() {
   if (mistake) return row->outcomes.assign(seeds_, {true, {}, *mistake});
   engine::WorldOptions world;
   world.trace = engine::TraceLevel::kOff;
+  region_.reset();
+  region_ = lend_region(spec_.scenario);
+  world.arena.region = region_.get();
   run_ = sim::scenario::start(spec_, world);
 }
 

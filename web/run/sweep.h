@@ -49,7 +49,8 @@ class Sweep {
   sim::scenario::RunSpec spec_;  // of the run that is under way
   std::vector<Row> rows_;
   size_t seeds_ = 0;
-  size_t row_ = 0;  // of that run
+  size_t row_ = 0;                          // of that run
+  std::shared_ptr<engine::Region> region_;  // outlives the run
   std::unique_ptr<engine::Run> run_;
 };
 
